@@ -23,7 +23,7 @@ from bot.core.path.answer import PathReport
 from bot.core.path.question import PathQuestion
 from bot.core.people import AccountStatus, Actor
 from bot.core.playbook.playbook import Playbook
-from bot.core.report.counts import MATCH_PARAM, CountedThing, CountsReport, HostCounts
+from bot.core.report.counts import MATCH_PARAM, MAX_LISTED_ROWS, MAX_ROWS, CountedThing, CountsReport, HostCounts
 from bot.core.report.pods import PodsReport
 from bot.core.report.pods_text import summarize_pods
 from bot.core.report.quoted_lines import add_quoted_lines
@@ -41,8 +41,8 @@ from bot.engine.change.path_fixes import add_flow_proposals, add_proposals
 from bot.engine.change.request import list_targets
 from bot.engine.change.service import ChangeService
 from bot.engine.diagnosis.compare import add_stored_events
-from bot.engine.diagnosis.counts import TABLE_SPECS, count_host
-from bot.engine.diagnosis.observe import QUICK_WINDOW_SECONDS, Observer, visit_hosts
+from bot.engine.diagnosis.counts import TABLE_SPECS, CountReader, count_host
+from bot.engine.diagnosis.observe import HostReader, Observer, visit_hosts
 from bot.engine.diagnosis.pods import PODS_PROBES, build_pods_table
 from bot.engine.diagnosis.run import (
     build_report,
@@ -66,7 +66,6 @@ from bot.engine.ports.store import StorePort, StoreUnavailable
 from bot.engine.status import read_still_open
 from bot.engine.trends.config_history import ConfigHistory, RecentChanges
 from bot.probes.listen_queues import EVERY_LISTENER
-from bot.probes.sysctl_net import widen_probe
 
 T = TypeVar("T")
 
@@ -218,15 +217,14 @@ class OperationsService:
                 return "counted"
             return f"could not be read: {counts.failure.reason}"
 
-        quick_observer = replace(self.observer, window=QUICK_WINDOW_SECONDS)
         match = request.params.get(MATCH_PARAM, "")
-        if kind is CountedThing.SYSCTL:
-            quick_observer = replace(quick_observer, probes={**quick_observer.probes, "sysctl_net": widen_probe(match)})
-        build_table = partial(count_host, kind, match=match)
+        reader = CountReader(self.observer, kind, match)
+        host_count = len(select_hosts(self.inventory, await self._resolve_target(request.target)))
+        build_table = partial(count_host, kind, match=match, max_rows=max(MAX_ROWS, MAX_LISTED_ROWS // host_count))
         fields, host_tables = await self._tabulate(
-            request, on_progress, quick_observer, TABLE_SPECS[kind].probes, build_table, summarize
+            request, on_progress, reader, TABLE_SPECS[kind].probes, build_table, summarize
         )
-        report = CountsReport(**fields, schema_=f"netdiag.{kind}/1", thing=kind, hosts=host_tables)
+        report = CountsReport(**fields, schema_=f"netdiag.{kind}/1", thing=kind, match=match, hosts=host_tables)
         await self._log_view(request.actor, report, kind)
         return report
 
@@ -234,7 +232,7 @@ class OperationsService:
         self,
         request: RunRequest,
         on_progress: Callable[[RunProgress], None],
-        observer: Observer,
+        observer: HostReader,
         probes: Sequence[str],
         build_table: Callable[[Host, VisitResult], T],
         summarize: Callable[[T], str],

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.core.errors import RequestError
+from bot.core.sysctl_key import swap_separators
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
 from bot.core.visit.program import with_parameters
@@ -109,7 +110,7 @@ def parse_setting(line: str) -> tuple[str, str]:
     path, colon, value = line.partition(":")
     if not colon or not path.startswith(SYSCTL_ROOT):
         raise ParseError(f"expected {EXPECTED_FORMAT}, got {line[:60]!r}")
-    return path.removeprefix(SYSCTL_ROOT).replace("/", "."), " ".join(sanitize_text(value).split())
+    return sanitize_text(swap_separators(path.removeprefix(SYSCTL_ROOT))), " ".join(sanitize_text(value).split())
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SysctlFacts:
@@ -139,10 +140,18 @@ PROBE = Probe(
 )
 
 
-def widen_probe(key: str) -> Probe[SysctlFacts]:
-    """Return a probe that enters every namespace and also reads `key`. Raises RequestError for a forbidden key."""
+def require_readable_key(key: str) -> None:
+    """Raises RequestError for a key that is secret, or outside net.*."""
     if re.match(r"(?:abi|debug|dev|fs|kernel|sunrpc|user|vm)\.", key) or re.search(r"(?:secret|_key)$", key):
         raise RequestError(f'netdiag only shows non-secret net.* sysctls, not "{sanitize_text(key, 80)}"')
+
+
+def widen_probe(key: str) -> Probe[SysctlFacts]:
+    """Return a probe that enters every namespace and also reads `key`. Raises RequestError for a forbidden key.
+
+    The gates of releases up to 0.3 have this variant, so its text must not change.
+    """
+    require_readable_key(key)
     is_extra_key = re.fullmatch(r"net(?:\.[\w-]{1,64}){2,8}", key, re.ASCII) and key not in KEYS
     gather = replace(_build_gather(_PATHS, 0), extra_script='[ -z "$sysctl_path" ] || grep -sH "" "$sysctl_path"')
     extra_path = SYSCTL_ROOT + key.replace(".", "/") if is_extra_key else ""

@@ -60,7 +60,9 @@ def queues(
 @_table_command()
 def sysctl(
     target: TargetArgument,
-    key: Annotated[str, typer.Argument(metavar="[KEY]", help="Any net.* key, or part of a common one.")] = "",
+    key: Annotated[
+        str, typer.Argument(metavar="[KEY]", help="A net.* key, part of one, or a glob. Default: common keys.")
+    ] = "",
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
     state: StateOption = None,

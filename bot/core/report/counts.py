@@ -12,8 +12,9 @@ from bot.core.hosts.host import HostFailure
 from bot.core.text import format_count, sanitize_text
 
 MAX_ROWS = 30
-MAX_LISTED_ROWS = 500
-"""Rows for each host in the tables that are complete listings: sysctls and real servers."""
+"""Rows that a terminal shows of a ranked table. The JSON has the others too."""
+MAX_LISTED_ROWS = 200_000
+"""Rows that a report keeps for all hosts together, so that a whole fleet's processes cannot exhaust the memory."""
 MATCH_PARAM = "match"
 """The parameter of a request that selects a sysctl key, or an address in the IPVS table."""
 
@@ -37,14 +38,11 @@ class CountColumn:
 
 _HEADINGS = {
     CountedThing.SOCKETS: {
-        "sockets": "sockets", "process": "process", "fill": "of fd limit", "close_wait": "CLOSE_WAIT",
-        "limit": "fd limit", "place": "where",
+        "process": "process", "place": "where", "sockets": "sockets", "close_wait": "CLOSE_WAIT",
+        "fill": "of fd limit", "limit": "fd limit",
     },
-    CountedThing.QUEUES: {
-        "fill": "full", "listener": "listener", "waiting": "waiting", "limit": "backlog", "process": "process",
-        "place": "where",
-    },
-    CountedThing.SYSCTL: {"value": "value", "key": "sysctl", "place": "where"},
+    CountedThing.QUEUES: {"process": "process", "place": "where", "listener": "listener", "waiting": "queue"},
+    CountedThing.SYSCTL: {"key": "sysctl", "value": "value", "place": "where"},
     CountedThing.IPVS_TABLE: {
         "real_server": "service → real server", "weight": "weight", "active": "active", "inactive": "inactive",
         "forward": "forward", "place": "where",
@@ -53,24 +51,25 @@ _HEADINGS = {
 COLUMNS: Mapping[CountedThing, tuple[CountColumn, ...]] = {
     thing: tuple(CountColumn(*column) for column in columns.items()) for thing, columns in _HEADINGS.items()
 }
-"""The key column comes first, because a phone cuts off the rest. `place` is the host, a pod, a container or a unit."""
+"""The columns in a terminal. `place` is the host, a pod, a container or a unit."""
 RANKED_TABLES = frozenset({CountedThing.SOCKETS, CountedThing.QUEUES})
-"""The tables that are sorted by their first column, and show only the top."""
+"""The tables that are sorted by `rank_row`, and show only the top."""
 
 Value = str | int | float | None
+Row = Mapping[str, Value]
 
 
 class HostCounts(FrozenModel):
     """The rows of one host. `fill` is a share, and null is unknown."""
 
     host: str
-    rows: tuple[Mapping[str, Value], ...] = ()
+    rows: tuple[Row, ...] = ()
     left_out: int = 0
     """The number of rows that were read but omitted."""
     read: float | None = None
-    """The share that was read: of the sockets that the kernel counts, or of the network namespaces. Null: unknown."""
+    """The share that was read: of the sockets or their processes, or of the network namespaces. Null: unknown."""
     skipped: int = 0
-    """Processes that were left out to save time, because each has few descriptors."""
+    """Processes whose descriptors were not read."""
     unread: tuple[str, ...] = ()
     """What could not be read, and why."""
     failure: HostFailure | None = None
@@ -90,6 +89,8 @@ class CountsReport(FrozenModel):
     target: str = ""
     thing: CountedThing
     hosts: tuple[HostCounts, ...]
+    match: str = ""
+    """The key, pattern or address that selected the rows."""
 
     def document(self) -> str:
         return self.model_dump_json(by_alias=True, indent=2)
@@ -99,21 +100,41 @@ class CountsReport(FrozenModel):
         return not any(host.failure or host.unread for host in self.hosts)
 
 
+def is_full(queue: Row) -> bool:
+    """The kernel starts dropping when a queue holds one more than its backlog, even if that is 0."""
+    return _get_number(queue, "waiting") > _get_number(queue, "limit")
+
+
+def rank_row(thing: CountedThing, row: Row) -> tuple[float, ...]:
+    """The sort key of a row in a ranked table. The largest comes first."""
+    if thing is CountedThing.SOCKETS:
+        return (_get_number(row, "sockets"),)
+    return is_full(row), _get_number(row, "fill"), _get_number(row, "waiting")
+
+
+def _get_number(row: Row, name: str) -> float:
+    return float(row.get(name) or 0)
+
+
+def list_rows(report: CountsReport) -> Sequence[Row]:
+    """The rows of all hosts in the order of the table, each with its `host`."""
+    rows = [{**row, "host": host.host} for host in report.hosts for row in host.rows]
+    if report.thing in RANKED_TABLES:
+        rows.sort(key=lambda row: rank_row(report.thing, row), reverse=True)
+    return rows
+
+
 def tabulate_counts(report: CountsReport, max_rows: int) -> tuple[tuple[str, ...], Sequence[tuple[str, ...]]]:
     columns = COLUMNS[report.thing]
-    has_multiple_hosts = len(report.hosts) > 1
-    rows = [{**row, "host": host.host} for host in report.hosts for row in host.rows]
-    if has_multiple_hosts:
+    if len(report.hosts) > 1:
         columns = (columns[0], CountColumn("host", "host"), *columns[1:])
-    if has_multiple_hosts and report.thing in RANKED_TABLES:
-        rows.sort(key=lambda row: -float(row.get(columns[0].name) or 0))
     table_rows: list[tuple[str, ...]] = []
-    rows_by_service = groupby(rows[:max_rows], lambda row: (row["host"], row.get("place"), row.get("service")))
-    for (_, _, service), group in rows_by_service:
-        if service:  # a row of its own, as in ipvsadm: a phone has no room for both addresses
+    rows = list_rows(report)[:max_rows]
+    for (_, _, service), group in groupby(rows, lambda row: (row["host"], row.get("place"), row.get("service"))):
+        if service:  # a row of its own, as in ipvsadm
             empty_cells = [""] * (len(columns) - 1)
             table_rows.append((str(service), *empty_cells))
-        table_rows += [tuple(_format_value(column.name, row.get(column.name)) for column in columns) for row in group]
+        table_rows += [tuple(format_cell(row, column.name) for column in columns) for row in group]
     return tuple(column.heading for column in columns), table_rows
 
 
@@ -125,82 +146,120 @@ def list_timeouts(report: CountsReport) -> Iterator[str]:
                 where_suffix += f" on {host.host}"
             if namespace != "host":
                 where_suffix += f" in {namespace}"
-            values = ", ".join(f"{name} {_format_value(name, value)} s" for name, value in seconds_by_name.items())
+            values = ", ".join(f"{name} {format_cell(seconds_by_name, name)} s" for name in seconds_by_name)
             yield sanitize_text(f"Timeouts{where_suffix}: {values}")
 
 
 def list_gaps(report: CountsReport, shown_rows: int) -> Iterator[str]:
-    hidden_row_count = sum(len(host.rows) + host.left_out for host in report.hosts) - shown_rows
-    if hidden_row_count > 0:
-        advice = "" if report.thing in RANKED_TABLES else ": add a key or an address to narrow the list"
-        yield f"{format_count(hidden_row_count, 'more row')} not shown{advice}"
-    if report.thing is CountedThing.SOCKETS:
-        subject = "sockets were traced to a process"
-    else:
-        subject = "network namespaces were read"
+    """What the table lacks. The hosts that could not be read at all come first."""
     for host in report.hosts:
-        host_prefix = f"{host.host}: " if len(report.hosts) > 1 else ""
         if host.failure is not None:
             reason = host.failure.describe_without(host.host)
             yield sanitize_text(f"{host.host} could not be read: {reason}. {host.failure.remedy}", 600)
-        elif host.read is not None and host.read < 1:
-            if host.skipped:
-                skipped_note = f"; {host.skipped} processes with few descriptors were skipped"
-            else:
-                skipped_note = ""
-            yield f"{host_prefix}{100 * host.read:.0f} % of its {subject}{skipped_note}"
+    for host in report.hosts:
+        host_prefix = f"{host.host}: " if len(report.hosts) > 1 else ""
         yield from (sanitize_text(f"{host_prefix}{reason}", 600) for reason in host.unread)
+        if host.read is not None and host.read < 1 and not host.unread:
+            subject = "sockets" if report.thing is CountedThing.SOCKETS else "network namespaces"
+            yield f"{host_prefix}only {int(100 * host.read)}% of its {subject} were read"
+    if note := describe_hidden_rows(report, shown_rows):
+        yield note
+
+
+def describe_hidden_rows(report: CountsReport, shown_rows: int) -> str:
+    row_count = sum(len(host.rows) for host in report.hosts)
+    hidden_count = max(0, row_count - shown_rows) + sum(host.left_out for host in report.hosts)
+    if not hidden_count:
+        return ""
+    if any(host.left_out for host in report.hosts):
+        advice = "Name fewer hosts to see them"
+    elif report.thing in RANKED_TABLES:
+        advice = f"`netdiag {report.thing} --format json` lists them all"
+    else:
+        advice = "Add a key or an address to narrow the list"
+    return f"{format_count(hidden_count, 'more row')} not shown. {advice}"
 
 
 def summarize_counts(report: CountsReport) -> str:
-    if len(report.hosts) == 1:
-        hosts_label = report.hosts[0].host
+    """The headline. It says so if it rests on only a part of the data."""
+    hosts_label = report.hosts[0].host if len(report.hosts) == 1 else format_count(len(report.hosts), "host")
+    rows = list_rows(report)
+    if rows:
+        summary = _summarize_rows(report, rows) + ("" if report.known else " (incomplete)")
+    elif not report.known:
+        summary = "unknown"
+    elif report.match and report.thing in _MATCHED_THINGS:
+        summary = f'no {_MATCHED_THINGS[report.thing]} matches "{sanitize_text(report.match, 80)}"'
     else:
-        hosts_label = format_count(len(report.hosts), "host")
-    rows = [row for host in report.hosts for row in host.rows]
-    if not rows:
-        summary = _EMPTY_TABLE_MESSAGES[report.thing] if report.known else "unknown"
-        return f"{hosts_label}: {summary}"
-    if report.thing in RANKED_TABLES:
-        key_column = COLUMNS[report.thing][0]
-        top_row = max(rows, key=lambda row: float(row.get(key_column.name) or 0))
-    else:
-        top_row = rows[0]
-    keys = {row.get("key") for row in rows}
-    values = {row.get("value") for row in rows}
+        summary = _EMPTY_TABLE_MESSAGES[report.thing]
+    return f"{hosts_label}: {summary}"
+
+
+def _summarize_rows(report: CountsReport, rows: Sequence[Row]) -> str:
+    top_row = rows[0]
+    host_suffix = f" on {top_row['host']}" if len(report.hosts) > 1 else ""
     match report.thing:
         case CountedThing.SOCKETS:
-            summary = f"{top_row['process']} has the most sockets, {top_row['sockets']:,}"
-        case CountedThing.QUEUES if any(row["waiting"] for row in rows):
-            summary = f"the fullest accept queue is {top_row['listener']} ({top_row['waiting']}/{top_row['limit']})"
+            return f"{top_row['process']}{host_suffix} has the most sockets, {top_row['sockets']:,}"
         case CountedThing.QUEUES:
-            summary = "all accept queues are empty"
-        case CountedThing.SYSCTL if len(keys) == 1:
-            if len(values) == 1:
-                summary = f"{top_row['key']} = {top_row['value']}"
-            else:
-                summary = f"{top_row['key']} has {len(values)} values"
-        case _:
-            if report.thing is CountedThing.SYSCTL:
-                summary = format_count(len(keys), "sysctl")
-            else:
-                summary = "IPVS table"
-    return f"{hosts_label}: {summary}"
+            return _summarize_queues(rows, f"{top_row['listener']}{host_suffix}")
+        case CountedThing.SYSCTL:
+            return _summarize_sysctls(rows, report.match)
+        case CountedThing.IPVS_TABLE:
+            services = {(row["host"], row["place"], row["service"]) for row in rows}
+            server_count = sum(row["real_server"] != "none" for row in rows)
+            return f"{format_count(len(services), 'virtual service')}, {format_count(server_count, 'real server')}"
+
+
+def _summarize_queues(rows: Sequence[Row], top_listener: str) -> str:
+    full_count = sum(map(is_full, rows))
+    if full_count > 1:
+        return f"{full_count} accept queues are full"
+    if full_count:
+        return f"the accept queue of {top_listener} is full"
+    if rows[0]["waiting"]:
+        return f"the fullest accept queue is {top_listener} ({format_cell(rows[0], 'waiting')})"
+    return "all TCP accept queues are empty"
+
+
+def _summarize_sysctls(rows: Sequence[Row], match: str) -> str:
+    keys = {row["key"] for row in rows}
+    values = {row["value"] for row in rows}
+    if len(keys) > 1:
+        return f"{len(keys)} sysctls" if match else f"{len(keys)} common sysctls"
+    if len(values) > 1:
+        return f"{rows[0]['key']} has {len(values)} values"
+    return f"{rows[0]['key']} = {format_cell(rows[0], 'value')}"
 
 
 _EMPTY_TABLE_MESSAGES = {
     CountedThing.SOCKETS: "no process has a socket",
-    CountedThing.QUEUES: "nothing is listening",
+    CountedThing.QUEUES: "nothing is listening on TCP",
     CountedThing.SYSCTL: "no such sysctl",
     CountedThing.IPVS_TABLE: "no IPVS virtual service found",
 }
+_MATCHED_THINGS = {CountedThing.SYSCTL: "net.* sysctl", CountedThing.IPVS_TABLE: "virtual service or real server"}
 
 
-def _format_value(name: str, value: Value) -> str:
+def format_cell(row: Row, name: str) -> str:
+    value = row.get(name)
     if value is None:
-        return "?"
-    if name == "fill" and not isinstance(value, str):
-        return f"{100 * value:.0f} %"
-    if name == "real_server":
-        return f"→ {value}"
+        return "unknown" if name == "process" else "?"
+    match name:
+        case "fill":
+            return f"{100 * float(value):.0f}%"
+        case "waiting":
+            return _format_queue(row)
+        case "real_server":
+            return f"→ {value}"
+        case "value" if not value:
+            return "(empty)"
     return f"{value:,}" if isinstance(value, int) else str(value)
+
+
+def _format_queue(queue: Row) -> str:
+    """Like a diagnosis, this does not count the one connection that a full queue holds beyond its backlog."""
+    waiting, backlog = (int(_get_number(queue, name)) for name in ("waiting", "limit"))
+    if backlog and waiting == backlog + 1:
+        waiting = backlog
+    return f"{waiting}/{backlog} full" if is_full(queue) else f"{waiting}/{backlog}"

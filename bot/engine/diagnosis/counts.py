@@ -1,179 +1,194 @@
 """Builds the tables of sockets, accept queues, sysctls and IPVS real servers, from one visit."""
 
 import re
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
+from typing import Any
 
-from bot.core.hosts.host import Host, HostFailure
-from bot.core.report.counts import MAX_LISTED_ROWS, MAX_ROWS, CountedThing, HostCounts, Value
+from bot.core.errors import RequestError
+from bot.core.hosts.host import Host, HostFailure, Transport
+from bot.core.report.counts import MAX_LISTED_ROWS, RANKED_TABLES, CountedThing, HostCounts, Row, rank_row
 from bot.core.text import format_first_names, sanitize_text
-from bot.core.visit.probe import Unknown
+from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
-from bot.probes.ipvs.facts import IpvsFacts
-from bot.probes.listen_queues import Listener, ListenFacts
-from bot.probes.netns import NetnsFacts
-from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts
-from bot.probes.sockstat import SockstatFacts
-from bot.probes.sysctl_net import SysctlFacts
-from bot.probes.units import UnitsFacts
+from bot.engine.diagnosis import partial_counts
+from bot.engine.diagnosis.observe import Observer
+from bot.engine.ports.clock import Clock
+from bot.probes import netns, sysctl_net
+from bot.probes._listings import ipvs, queues, sockets, sysctls
+from bot.probes._listings.namespaces import Listing
+from bot.probes.listen_queues import EVERY_LISTENER
+
+_MAX_MATCH_LENGTH = 200
+_OUTDATED_GATE = "`netdiag gate script`"
+"""Every release's gate has this in its answer to a probe or parameter that it does not know."""
 
 
-def count_host(kind: CountedThing, host: Host, visit: VisitResult, match: str = "") -> HostCounts:
+@dataclass(frozen=True, slots=True)
+class CountReader:
+    """Reads everything of one kind from a host. A recording or an older gate only has the probes of a diagnosis."""
+
+    observer: Observer
+    kind: CountedThing
+    match: str = ""
+
+    def __post_init__(self) -> None:
+        if len(self.match) > _MAX_MATCH_LENGTH:
+            raise RequestError(f"a key or address has at most {_MAX_MATCH_LENGTH} characters")
+        if self.kind is CountedThing.SYSCTL:
+            sysctl_net.require_readable_key(_to_dotted(self.match))
+
+    @property
+    def clock(self) -> Clock:
+        return self.observer.clock
+
+    async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
+        """`probe_names` are the diagnosis's probes to fall back on."""
+        if host.transport is not Transport.REPLAY:
+            visit = await self._visit_fully(host)
+            outcome = visit if isinstance(visit, HostFailure) else visit.facts(TABLE_SPECS[self.kind].listing.name)
+            if not (isinstance(outcome, HostFailure | Unknown) and _OUTDATED_GATE in outcome.reason):
+                return visit
+        variants: list[Probe[Any]] = [EVERY_LISTENER]
+        if self.kind is CountedThing.SYSCTL:
+            variants.append(sysctl_net.widen_probe(self.match))
+        return await self._with_probes(*variants).quick_visit(host, probe_names)
+
+    async def _visit_fully(self, host: Host) -> VisitResult:
+        listing = TABLE_SPECS[self.kind].listing
+        if self.kind is CountedThing.SYSCTL:
+            listing = sysctls.build_probe([_to_dotted(self.match)] if self.match else sysctl_net.KEYS)
+        # Asking the service manager takes longer than the count, and a process's cgroup names its unit too.
+        names = replace(netns.PROBE, after=netns.PROBE.labels)
+        return await self._with_probes(listing, names).quick_visit(host, [listing.name])
+
+    def _with_probes(self, *probes: Probe[Any]) -> Observer:
+        return replace(self.observer, probes={**self.observer.probes, **{probe.name: probe for probe in probes}})
+
+
+def count_host(
+    kind: CountedThing, host: Host, visit: VisitResult, match: str = "", max_rows: int = MAX_LISTED_ROWS
+) -> HostCounts:
     """The rows of one host, or why it could not be read. `match` selects a sysctl or an IPVS address."""
     if isinstance(visit, HostFailure):
         return HostCounts(host=host.name, failure=visit)
-    host_counts = TABLE_SPECS[kind].count(visit, match)
-    root_note = [f"read without root: {sanitize_text(visit.not_root_reason, 300)}"] if visit.not_root_reason else []
-    return host_counts.model_copy(
-        update={"host": host.name, "unread": (*root_note, *host_counts.unread), "seconds": round(visit.seconds, 3)}
-    )
-
-
-def _count_sockets(snapshot: Snapshot, _match: str) -> HostCounts:
-    facts = snapshot.facts("socket_fds")
-    sockstat = snapshot.facts("sockstat")
-    if not isinstance(facts, SocketFdsFacts):
-        return _explain_unreadable("socket_fds", facts)
-    coverage = None
-    if isinstance(sockstat, SockstatFacts):
-        known_counts = [namespace.used for namespace in sockstat.namespaces.values() if namespace.used is not None]
-        if len(known_counts) == len(sockstat.namespaces):
-            coverage = min(1.0, round(facts.total / max(1, sum(known_counts)), 3))
-    session_pids = _find_session_pids(snapshot, facts)
-    rows = [
-        _describe_process(process) for process in facts.processes if process.sockets and process.pid not in session_pids
-    ]
+    spec = TABLE_SPECS[kind]
+    notes = [f"read without root: {sanitize_text(visit.not_root_reason, 300)}"] if visit.not_root_reason else []
+    is_complete = spec.listing.name in visit.outcomes
+    listing = visit.facts(spec.listing.name) if is_complete else spec.read_partial(visit)
+    if not is_complete and host.uses_gate:
+        notes.append(
+            f"its gate is outdated. For a complete answer, run the installer from {_OUTDATED_GATE} on the host"
+        )
+    seconds = round(visit.seconds, 3)
+    if not isinstance(listing, Listing):
+        reason = listing.reason if isinstance(listing, Unknown) else "unexpected facts"
+        return HostCounts(host=host.name, unread=(*notes, f"nothing was read: {reason}"), seconds=seconds)
+    rows = spec.list_rows(listing, match)
+    if kind in RANKED_TABLES:
+        rows.sort(key=lambda row: rank_row(kind, row), reverse=True)
     return HostCounts(
-        host="",
-        rows=tuple(rows[:MAX_ROWS]),
-        left_out=len(rows[MAX_ROWS:]),
-        read=coverage,
-        skipped=facts.unwalked,
-        unread=tuple(facts.unseen),
+        host=host.name,
+        rows=tuple(rows[:max_rows]),
+        left_out=len(rows[max_rows:]),
+        read=_round_share(listing.read),
+        skipped=listing.skipped if isinstance(listing, sockets.SocketListing) else 0,
+        unread=(*notes, *listing.unseen),
+        timeouts=listing.timeouts if isinstance(listing, ipvs.IpvsListing) else {},
+        seconds=seconds,
     )
 
 
-def _find_session_pids(snapshot: Snapshot, facts: SocketFdsFacts) -> set[int]:
-    """The processes of netdiag's SSH session, excluding sshd and PID 1, which belong to the host."""
-    units = snapshot.facts("units")
-    ancestors = units.way_in.processes if isinstance(units, UnitsFacts) and units.way_in else ()
-    return {process.pid for process in ancestors} - {1, *facts.listeners.values()}
+def _round_share(share: float | None) -> float | None:
+    """A part never rounds up to the whole."""
+    return share if share is None or share == 1 else min(0.999, round(share, 3))
 
 
-def _describe_process(process: ProcessSockets) -> Mapping[str, Value]:
-    return {
-        "process": f"{process.process}[{process.pid}]",
-        "sockets": process.sockets,
-        "close_wait": process.by_state.get("close_wait", 0),
-        "detached": process.detached,
-        "limit": process.fd_limit or None,
-        "fill": round(process.descriptors / process.fd_limit, 3) if process.fd_limit else None,
-        "place": process.pod or process.container or process.unit or process.netns_label,
-    }
+def _list_sockets(listing: sockets.SocketListing, _match: str) -> list[Row]:
+    return [
+        {
+            "process": holder.process,
+            "sockets": holder.sockets,
+            "close_wait": holder.close_wait,
+            "detached": holder.detached,
+            "limit": holder.fd_limit or None,
+            "fill": round(holder.descriptors / holder.fd_limit, 3) if holder.fd_limit else None,
+            "place": holder.place,
+        }
+        for holder in listing.holders
+    ]
 
 
-def _count_queues(snapshot: Snapshot, _match: str) -> HostCounts:
-    facts = snapshot.facts("listen_queues")
-    netns_facts = snapshot.facts("netns")
-    if not isinstance(facts, ListenFacts):
-        return _explain_unreadable("listen_queues", facts)
-    coverage = None
-    if isinstance(netns_facts, NetnsFacts) and netns_facts.namespaces:
-        coverage = round(1 - len(netns_facts.nameless) / len(netns_facts.namespaces), 3)
-    listeners = sorted(
-        facts.listeners, key=lambda listener: (-listener.recv_q / max(1, listener.send_q), -listener.recv_q)
-    )
-    rows = tuple(map(_describe_listener, listeners[:MAX_ROWS]))
-    return HostCounts(host="", rows=rows, left_out=len(listeners[MAX_ROWS:]), read=coverage, unread=tuple(facts.unseen))
+def _list_queues(listing: queues.QueueListing, _match: str) -> list[Row]:
+    return [
+        {
+            "listener": queue.listener,
+            "waiting": queue.waiting,
+            "limit": queue.backlog,
+            "fill": _round_share(min(1.0, queue.waiting / max(1, queue.backlog))),
+            "process": queue.process,
+            "place": queue.place,
+        }
+        for queue in listing.queues
+    ]
 
 
-def _describe_listener(listener: Listener) -> Mapping[str, Value]:
-    return {
-        "listener": listener.local,
-        "waiting": listener.recv_q,
-        "limit": listener.send_q,
-        "fill": round(listener.recv_q / listener.send_q, 3) if listener.send_q else None,
-        "process": f"{listener.process}[{listener.pid}]" if listener.pid else None,
-        "place": listener.pod or listener.container or listener.unit or listener.netns_label,
-    }
-
-
-def _list_sysctls(snapshot: Snapshot, match: str) -> HostCounts:
+def _list_sysctls(listing: sysctls.SysctlListing, match: str) -> list[Row]:
     """One row for each value of a key, with the namespaces that have it. The host's own value is first."""
-    facts = snapshot.facts("sysctl_net")
-    netns_facts = snapshot.facts("netns")
-    if not isinstance(facts, SysctlFacts) or not isinstance(netns_facts, NetnsFacts):
-        return _explain_unreadable("sysctl_net", facts)
-    readable_namespaces = [
-        namespace for namespace in netns_facts.namespaces.values() if namespace.id in facts.namespaces
-    ]
+    all_keys = {key for namespace in listing.namespaces.values() for key in namespace.values}
+    keys = _select_keys(all_keys, _to_dotted(match))
     labels_by_value: dict[tuple[str, str], list[str]] = {}
-    for namespace in sorted(readable_namespaces, key=lambda namespace: not namespace.host):
-        values = facts.namespaces[namespace.id]
-        if match in values:
-            matching_keys = [match]
-        else:
-            matching_keys = [key for key in values if fnmatchcase(key, f"*{match}*")]
-        for key in matching_keys:
-            labels_by_value.setdefault((key, values[key]), []).append(namespace.label)
-    rows = [
+    for namespace in listing.namespaces.values():
+        for key in keys & namespace.values.keys():
+            labels_by_value.setdefault((key, namespace.values[key]), []).append(namespace.label)
+    return [
         {"key": key, "value": value, "place": format_first_names(labels, 3)}
-        for (key, value), labels in labels_by_value.items()
+        for (key, value), labels in sorted(labels_by_value.items(), key=lambda item: item[0][0])
     ]
-    rows.sort(key=lambda row: row["key"])
-    hint: tuple[str, ...] = ()
-    if not rows and not match.startswith("net."):
-        hint = (f'no common sysctl matches "{match}"; use the full net.* key',)
-    coverage = round(len(readable_namespaces) / len(netns_facts.namespaces), 3)
-    return HostCounts(
-        host="", rows=tuple(rows[:MAX_LISTED_ROWS]), left_out=len(rows[MAX_LISTED_ROWS:]), read=coverage, unread=hint
-    )
 
 
-def _list_real_servers(snapshot: Snapshot, match: str) -> HostCounts:
-    facts = snapshot.facts("ipvs")
-    if not isinstance(facts, IpvsFacts):
-        return _explain_unreadable("ipvs", facts)
-    rows: list[Mapping[str, Value]] = [
-        {"real_server": server.address, "place": server.netns_label}
-        | server.model_dump(include={"service", "weight", "active", "inactive", "forward"})
-        for server in facts.real_servers
+def _select_keys(keys: set[str], match: str) -> set[str]:
+    """A full key selects only itself, a glob the keys that end with it, and a word the keys that contain it."""
+    if not match:
+        return keys.intersection(sysctl_net.KEYS)
+    if exact_keys := {key for key in keys if _to_dotted(key) == match}:
+        return exact_keys
+    pattern = f"*{match}" if re.search(r"[*?\[]", match) else f"*{match}*"
+    return {key for key in keys if fnmatchcase(_to_dotted(key), pattern)}
+
+
+def _to_dotted(key: str) -> str:
+    """The same text for all spellings of a key, including its path."""
+    return key.removeprefix(sysctl_net.SYSCTL_ROOT).replace("/", ".")
+
+
+def _list_real_servers(listing: ipvs.IpvsListing, match: str) -> list[Row]:
+    no_server: dict[str, Any] = {"real_server": "none", "weight": 0, "active": 0, "inactive": 0, "forward": ""}
+    rows: list[Row] = [
+        {"service": service.service, "place": service.place, **server}
+        for service in sorted(listing.services, key=lambda service: (service.place, service.service))
+        for server in [server.model_dump() for server in service.servers] or [no_server]
     ]
-    empty_row: dict[str, Value] = {"real_server": "none", "weight": 0, "active": 0, "inactive": 0, "forward": ""}
-    rows += [
-        empty_row | {"service": service.service, "place": service.netns_label}
-        for service in facts.services
-        if not service.real_servers
-    ]
-    rows.sort(key=lambda row: (str(row["place"]), str(row["service"])))
-    pattern = re.compile(rf"(?:^|\s)\[?{re.escape(match)}(?:(?<!\d)|(?!\d))")  # 10.0.0.1 must not match 10.0.0.10
-    rows = [row for row in rows if pattern.search(f"{row['service']} {row['real_server']}")]
-    return HostCounts(
-        host="",
-        rows=tuple(rows[:MAX_LISTED_ROWS]),
-        left_out=len(rows[MAX_LISTED_ROWS:]),
-        unread=(*facts.unseen, *(f"timeouts: {table.unread}" for table in facts.tables.values() if table.unread)),
-        timeouts={
-            table.netns_label: table.model_dump(include={"tcp", "tcpfin", "udp"}) for table in facts.tables.values()
-        },
-    )
-
-
-def _explain_unreadable(probe: str, facts: object) -> HostCounts:
-    reason = facts.reason if isinstance(facts, Unknown) else "unexpected facts"
-    return HostCounts(host="", unread=(sanitize_text(f"{probe}: {reason}", 300),))
+    # 10.0.0.1 must not match 10.0.0.10, nor fd00::1 match fd00::1a.
+    pattern = re.compile(rf"(?:^|\s)\[?{re.escape(match)}(?:(?<![\da-f])|(?![\da-f]))", re.IGNORECASE)
+    return [row for row in rows if pattern.search(f"{row['service']} {row['real_server']}")]
 
 
 @dataclass(frozen=True, slots=True)
 class _TableSpec:
+    listing: Probe[Any]
+    list_rows: Callable[[Any, str], list[Row]]
     probes: tuple[str, ...]
-    count: Callable[[Snapshot, str], HostCounts]
+    """The probes of a diagnosis from which `read_partial` takes what it can."""
+    read_partial: Callable[[Snapshot], Listing | Unknown]
 
 
 TABLE_SPECS: Mapping[CountedThing, _TableSpec] = {
-    CountedThing.SOCKETS: _TableSpec(("netns", "units", "socket_fds", "sockstat"), _count_sockets),
-    CountedThing.QUEUES: _TableSpec(("netns", "listen_queues"), _count_queues),
-    CountedThing.SYSCTL: _TableSpec(("netns", "sysctl_net"), _list_sysctls),
-    CountedThing.IPVS_TABLE: _TableSpec(("netns", "ipvs"), _list_real_servers),
+    CountedThing.SOCKETS: _TableSpec(
+        sockets.PROBE, _list_sockets, ("netns", "units", "socket_fds", "sockstat"), partial_counts.read_sockets
+    ),
+    CountedThing.QUEUES: _TableSpec(queues.PROBE, _list_queues, ("netns", "listen_queues"), partial_counts.read_queues),
+    CountedThing.SYSCTL: _TableSpec(sysctls.PROBE, _list_sysctls, ("netns", "sysctl_net"), partial_counts.read_sysctls),
+    CountedThing.IPVS_TABLE: _TableSpec(ipvs.PROBE, _list_real_servers, ("netns", "ipvs"), partial_counts.read_ipvs),
 }

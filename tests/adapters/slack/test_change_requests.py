@@ -155,7 +155,7 @@ async def test_sockets_query_is_answered_in_one_short_message(bot: Bot) -> None:
     await bot.slack.command("alice", "#netops", "/netdiag sockets node-3")
     expected = "node-3: shop[812] has the most sockets, 900."
     await bot.slack.wait_until(lambda: any(message.text == expected for message in bot.slack.messages("#netops")))
-    assert "94 % of its sockets" in blocks_json(bot.slack.messages("#netops")[-1])
+    assert "94% of its sockets" in blocks_json(bot.slack.messages("#netops")[-1])
 
 
 @pytest.mark.parametrize("catalog", [CATALOG, *CATALOGS.values()], ids=["real", *CATALOGS])

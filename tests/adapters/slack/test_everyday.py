@@ -134,7 +134,7 @@ async def test_an_unknown_verb_is_not_answered_with_a_diagnosis(work: Workspace)
 
 async def test_commands_in_a_thread_need_no_host(work: Workspace) -> None:
     table = await work.mention("queues", '"table"')
-    assert table.text.startswith("node-3: the fullest accept queue is 0.0.0.0:80")
+    assert table.text.startswith("node-3: the accept queue of 0.0.0.0:80 is full")
     assert '"text": "128"' in blocks_json(await work.mention("sysctl somaxconn", '"table"'))
     await work.mention("undo", "nothing to roll back on node-3")
     for text in ("thanks", "banana"):

@@ -27,6 +27,7 @@ from bot.probes import (
     sysctl_net,
     unit_details,
 )
+from bot.probes._listings import sysctls
 from bot.settings import Settings
 from tests.fakes.gate import GateHost
 from tests.shells import EACH_SYSTEM
@@ -70,9 +71,10 @@ def list_probes() -> Iterator[Probe]:
         yield flow_request.with_url(flow_request.PROBE, url, MAX_ATTEMPTS, mss=1240)
     for key in ("", "somaxconn", "net.ipv4.conf.br-1.rp_filter", "net.ipv4.ipfrag_secret_interval", "net.é.x"):
         yield sysctl_net.widen_probe(key)
+    yield sysctls.build_probe([*sysctl_net.KEYS, "eth1/100", "tcp_[rw]mem", "a b|$(id)é"])
     yield sysctl_keys.build_sysctl_probe([], [])
     yield sysctl_keys.build_sysctl_probe(
-        ["fs.file-max", "net.ipv4.tcp_fastopen_key", "net.a.b", "-x"], ["host", "12", "²"]
+        ["fs.file-max", "net.ipv4.tcp_fastopen_key", "net.a.b", "net.ipv4.conf.eth1/100.tag", "-x"], ["host", "12", "²"]
     )
     yield ipvs_servers.build_servers_probe([])
     yield ipvs_servers.build_servers_probe(
@@ -116,6 +118,7 @@ def test_every_probe_parameter_and_its_source_module_are_covered_by_tests() -> N
         "ipvs_servers",
         "sysctl_keys",
         "sysctl_net",
+        "sysctls",
         "unit_details",
     }
 

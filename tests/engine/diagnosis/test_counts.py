@@ -8,7 +8,6 @@ import pytest
 from bot.core.errors import RequestError
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.core.report.counts import (
-    MAX_ROWS,
     CountedThing,
     CountsReport,
     list_gaps,
@@ -16,13 +15,14 @@ from bot.core.report.counts import (
     summarize_counts,
     tabulate_counts,
 )
-from bot.core.visit.probe import Unknown
+from bot.core.visit.probe import Reading, Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.counts import count_host
+from bot.probes._listings import ipvs, sockets
+from bot.probes._listings.queues import AcceptQueue, QueueListing
 from bot.probes._ssh_connection import SshConnection, SshProcess
 from bot.probes.ipvs.facts import IpvsFacts, RealServer, Service, Table
 from bot.probes.listen_queues import Listener, ListenFacts
-from bot.probes.netns import NetnsFacts
 from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts
 from bot.probes.sockstat import Sockstat, SockstatFacts
 from bot.probes.sysctl_net import SysctlFacts, widen_probe
@@ -42,39 +42,72 @@ def make_report(thing: CountedThing, *hosts: Any) -> CountsReport:
     return CountsReport(schema=f"netdiag.{thing}/1", run="r1", started="", seconds=1, thing=thing, hosts=hosts)
 
 
-def test_sockets_are_counted_by_process_with_a_coverage_percentage() -> None:
+def test_a_diagnosis_of_sockets_is_shown_with_what_it_skipped() -> None:
     shop = make_blank_facts(
         ProcessSockets, pid=812, process="shop", sockets=900, descriptors=950, fd_limit=1000, pod="web/shop"
     )
-    small = [make_blank_facts(ProcessSockets, pid=pid, process="sh", sockets=1) for pid in range(40)]
-    facts = SocketFdsFacts(processes=[shop, *small], total=940, unwalked=7, listeners={})
+    small = [
+        make_blank_facts(ProcessSockets, pid=pid, process="sh", sockets=1, by_state={"unread": 1}) for pid in range(40)
+    ]
+    facts = SocketFdsFacts(processes=[shop, *small], total=943, unwalked=7, listeners={})
     sockstat = make_blank_facts(SockstatFacts, namespaces={"1": make_blank_facts(Sockstat, used=1000)})
     counts = count_from_facts(CountedThing.SOCKETS, socket_fds=facts, sockstat=sockstat)
     headings, rows = tabulate_counts(counts, 5)
     assert dict(zip(headings, rows[0], strict=True)) == {
-        "sockets": "900", "process": "shop[812]", "of fd limit": "95 %", "CLOSE_WAIT": "0", "fd limit": "1,000",
-        "where": "web/shop",
+        "process": "shop[812]", "where": "web/shop", "sockets": "900", "CLOSE_WAIT": "0", "of fd limit": "95%",
+        "fd limit": "1,000",
     }  # fmt: skip
-    gaps = " ".join(list_gaps(counts, len(rows)))
-    assert "36 more rows" in gaps
-    assert "94 % of its sockets were traced to a process; 7 processes" in gaps
-    assert len(counts.hosts[0].rows) == MAX_ROWS
-    assert summarize_counts(counts) == "node-3: shop[812] has the most sockets, 900"
+    assert rows[1][headings.index("CLOSE_WAIT")] == "?"
+    assert list(list_gaps(counts, len(rows))) == [
+        "processes with at most 100 descriptors were not read (7 of them)",
+        "the smallest processes are not listed, with 3 sockets in all",
+        "36 more rows not shown. `netdiag sockets --format json` lists them all",
+    ]
+    assert (len(counts.hosts[0].rows), counts.hosts[0].read) == (41, 0.943)
+    assert summarize_counts(counts) == "node-3: shop[812] has the most sockets, 900 (incomplete)"
 
 
-def test_queues_are_sorted_fullest_first_with_namespace_coverage() -> None:
-    full, idle = ({"local": f"0.0.0.0:{port}", "recv_q": n, "send_q": 128} for port, n in ((80, 129), (443, 0)))
-    facts = ListenFacts(
-        listeners=[make_blank_facts(Listener, **idle), make_blank_facts(Listener, **full)], unseen=["shop: denied"]
+def test_a_diagnosis_of_queues_is_shown_with_the_namespaces_that_it_skipped() -> None:
+    facts = ListenFacts(listeners=[make_blank_facts(Listener, local="0.0.0.0:443", send_q=128)], skipped=["4026532414"])
+    counts = count_from_facts(CountedThing.QUEUES, listen_queues=facts, netns=NETNS_FACTS)
+    label = NETNS_FACTS.namespaces["4026532414"].label
+    assert list(list_gaps(counts, 2)) == [f"the network namespace of {label} was not read"]
+    assert (summarize_counts(counts), counts.hosts[0].read) == (
+        "node-3: all TCP accept queues are empty (incomplete)",
+        0.5,
     )
-    namespaces = NetnsFacts(namespaces=NETNS_FACTS.namespaces, pinned=[], nameless=["4026532414"])
-    counts = count_from_facts(CountedThing.QUEUES, listen_queues=facts, netns=namespaces)
-    assert [row[:2] for row in tabulate_counts(counts, 9)[1]] == [("101 %", "0.0.0.0:80"), ("0 %", "0.0.0.0:443")]
-    assert list(list_gaps(counts, 2)) == ["50 % of its network namespaces were read", "shop: denied"]
-    assert (summarize_counts(counts), counts.known) == (
-        "node-3: the fullest accept queue is 0.0.0.0:80 (129/128)",
-        False,
+
+
+QUEUE_CASES = {
+    "a backlog of 0 is full with one": ([(1, 10), (1, 0)], ["1/0 full", "1/10"], "the accept queue of :1 is full"),
+    "one more fits": ([(128, 128), (11, 10)], ["10/10 full", "128/128"], "the accept queue of :1 is full"),
+    "a lowered backlog": ([(129, 128), (500, 128)], ["500/128 full", "128/128 full"], "2 accept queues are full"),
+    "none is full": ([(0, 0), (9, 100), (2, 4)], ["2/4", "9/100", "0/0"], "the fullest accept queue is :2 (2/4)"),
+}
+
+
+@pytest.mark.parametrize(("queues", "cells", "summary"), QUEUE_CASES.values(), ids=QUEUE_CASES.keys())
+def test_queues_are_sorted_fullest_first(queues, cells: list[str], summary: str) -> None:
+    rows = [
+        AcceptQueue(listener=f":{port}", waiting=waiting, backlog=backlog, process="nginx[7]", place="host")
+        for port, (waiting, backlog) in enumerate(queues)
+    ]
+    counts = count_from_facts(CountedThing.QUEUES, all_queues=QueueListing(queues=rows, read=1))
+    assert [row[-1] for row in tabulate_counts(counts, 9)[1]] == cells
+    assert summarize_counts(counts) == f"node-3: {summary}"
+    assert max(row["fill"] for row in counts.hosts[0].rows) <= 1
+
+
+@pytest.mark.parametrize(
+    ("name", "is_ancestor", "listening", "is_listed"),
+    [("sshd", True, 0, False), ("sshd", True, 1, True), ("sshd", False, 0, True), ("tmux", True, 0, True)],
+)
+def test_only_the_ssh_session_is_left_out_of_all_sockets(name, is_ancestor, listening, is_listed) -> None:
+    text = (
+        f"in 1 self\ndisconnected 0\nholds 30 5 2 0 {listening} 0\nancestor {30 if is_ancestor else 31}\n"
+        f"\nself 1\n30 1\n\n/proc/30/stat:30 ({name}) S{' 1' * 30}\n"
     )
+    assert bool(sockets.parse([Reading(text)], {}).holders) == is_listed
 
 
 def test_the_session_of_netdiag_is_left_out_but_not_the_ssh_server() -> None:
@@ -124,12 +157,46 @@ def test_the_ipvs_table_has_its_timeouts_and_services_without_a_real_server() ->
     ]
     table = make_blank_facts(Table, netns_label="host", tcp=900, tcpfin=120, udp=300)
     empty = make_blank_facts(Service, service="10.0.0.2:53/udp", real_servers=0)
-    facts = make_blank_facts(IpvsFacts, real_servers=servers, services=[empty], tables={"1": table})
+    service = make_blank_facts(Service, service="10.0.0.1:80/tcp", real_servers=2)
+    facts = make_blank_facts(IpvsFacts, real_servers=servers, services=[empty, service], tables={"1": table})
     counts = count_from_facts(CountedThing.IPVS_TABLE, ipvs=facts)
     first_column = [row[0] for row in tabulate_counts(counts, 9)[1]]
     assert first_column == ["10.0.0.1:80/tcp", "→ 10.1.0.1:80", "→ 10.1.0.10:80", "10.0.0.2:53/udp", "→ none"]
     assert list(list_timeouts(counts)) == ["Timeouts: tcp 900 s, tcpfin 120 s, udp 300 s"]
     assert len(count_from_facts(CountedThing.IPVS_TABLE, "10.1.0.1", ipvs=facts).hosts[0].rows) == 1
+
+
+IPVS_OUTPUT = """\
+in 1 self
+TCP  [fd00:0000:0000:0000:0000:0000:0000:0001]:0050 rr
+  -> [fd00:0000:0000:0000:0000:0000:0000:001a]:0050      Masq    1      2          3
+FWM  00000008 rr
+timeouts sh: ipvsadm: not found
+in 2 /proc/7/ns/net
+in 3 /run/docker/netns/ingress_sbox
+TCP  0A000001:0050 rr
+  -> 0A010001:0050      Route   0      0          0
+timeouts Timeout (tcp tcpfin udp): 900 120 300
+in 4 /proc/9/ns/net
+unread nsenter: Operation not permitted
+"""
+
+
+def test_the_ipvs_table_covers_every_namespace_and_names_what_it_lacks() -> None:
+    listing = ipvs.parse([Reading(IPVS_OUTPUT)], {})
+    counts = count_from_facts(CountedThing.IPVS_TABLE, all_ipvs=listing)
+    assert summarize_counts(counts) == "node-3: 3 virtual services, 2 real servers (incomplete)"
+    assert list(list_timeouts(counts)) == [
+        "Timeouts: tcp ? s, tcpfin ? s, udp ? s",
+        "Timeouts in ingress_sbox: tcp 900 s, tcpfin 120 s, udp 300 s",
+    ]
+    assert list(list_gaps(counts, 9)) == [
+        "could not read the network namespace of net:[4]: nsenter: Operation not permitted",
+        "could not read the timeouts: sh: ipvsadm: not found",
+    ]
+    row_counts = {"[fd00::1]:80": 1, "FD00::1A": 1, "fd00::1a]:8": 0, "10.": 1}
+    for match, row_count in row_counts.items():
+        assert len(count_from_facts(CountedThing.IPVS_TABLE, match, all_ipvs=listing).hosts[0].rows) == row_count
 
 
 @pytest.mark.parametrize("thing", CountedThing)

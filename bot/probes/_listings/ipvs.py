@@ -1,0 +1,94 @@
+"""Reads the IPVS table of every network namespace. Unlike a diagnosis, it opens no test connection."""
+
+from collections.abc import Sequence
+
+from bot.core.text import sanitize_text
+from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Reading
+from bot.core.visit.scripts import read_script
+from bot.probes._listings.namespaces import Listing, define_probe, split_namespaces
+from bot.probes.ipvs.tables import parse_real_server, parse_timeouts, parse_virtual_service
+
+TIMEOUT_NAMES = ("tcp", "tcpfin", "udp")
+
+
+class ListedServer(Facts):
+    """A real server."""
+
+    real_server: str
+    """Its address and port."""
+    weight: int
+    """Its weight."""
+    active: int
+    """ActiveConn of `ipvsadm`."""
+    inactive: int
+    """InActConn of `ipvsadm`."""
+    forward: str
+    """The forwarding method: Masq, Route, Tunnel or Local."""
+
+
+class ListedService(Facts):
+    """A virtual service."""
+
+    service: str
+    """Its name: "10.9.0.1:80/tcp", or "mark 8"."""
+    place: str
+    """Display name of its network namespace."""
+    servers: list[ListedServer]
+    """Its real servers."""
+
+
+class IpvsListing(Listing):
+    """The IPVS tables of every network namespace."""
+
+    services: list[ListedService]
+    """The virtual services."""
+    timeouts: dict[str, dict[str, int | None]]
+    """The tcp, tcpfin and udp timeouts in seconds, by name of each namespace that has a service; null if unknown."""
+
+
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> IpvsListing:
+    """Raises ParseError."""
+    if readings[-1].text.strip() == "absent":
+        return IpvsListing(services=[], timeouts={}, read=1.0)
+    output = split_namespaces(readings[-1].text, other_facts)
+    services = []
+    timeouts: dict[str, dict[str, int | None]] = {}
+    errors = set()
+    for netns, lines in output.lines.items():
+        if not lines:
+            continue
+        *rows, timeouts_line = lines
+        label = output.labels[netns]
+        if label in timeouts:  # two namespaces of one unit or container
+            label = f"{label} (net:[{netns}])"
+        services += _parse_services(rows, label)
+        try:
+            timeouts[label] = dict(zip(TIMEOUT_NAMES, parse_timeouts(timeouts_line), strict=True))
+        except ParseError:
+            timeouts[label] = dict.fromkeys(TIMEOUT_NAMES)
+            errors.add(f"could not read the timeouts: {sanitize_text(timeouts_line.removeprefix('timeouts '))}")
+    return IpvsListing(services=services, timeouts=timeouts, read=output.read, unseen=output.unseen + sorted(errors))
+
+
+def _parse_services(rows: Sequence[str], place: str) -> list[ListedService]:
+    services: list[ListedService] = []
+    for row in rows:
+        if not services or not row.startswith("  ->"):
+            services.append(ListedService(service=parse_virtual_service(row).name, place=place, servers=[]))
+            continue
+        server = parse_real_server(row)
+        services[-1].servers.append(
+            ListedServer(
+                real_server=str(server.endpoint),
+                weight=server.weight,
+                active=server.active,
+                inactive=server.inactive,
+                forward=server.forward,
+            )
+        )
+    return services
+
+
+PROBE = define_probe(
+    "all_ipvs", "Which IPVS services and real servers exist?", read_script(__name__, "ipvs.sh"), parse, IpvsListing
+)

@@ -1,0 +1,13 @@
+# Prints the IPVS table and timeouts of every namespace that has a virtual service.
+
+# ipvsadm would load the kernel module.
+[ -e /proc/net/ip_vs ] || {
+  echo absent
+  exit 0
+}
+find_members
+# shellcheck disable=SC2016 # this is code for another program
+in_each_namespace sh -c '
+  grep -E "^(TCP|UDP|SCTP|FWM) |^  -> [0-9A-F[]" /proc/net/ip_vs || exit
+  set -f
+  echo timeouts $(ipvsadm -Ln --timeout 2>&1)'

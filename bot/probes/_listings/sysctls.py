@@ -1,0 +1,63 @@
+"""Reads the net.* sysctls that match a pattern, in every network namespace."""
+
+import re
+from collections.abc import Iterable, Sequence
+
+from bot.core.visit.probe import Facts, JoinedFacts, Probe, Reading
+from bot.core.visit.program import with_parameters
+from bot.core.visit.scripts import read_script
+from bot.core.visit.unprivileged import UNPRIVILEGED
+from bot.probes._listings.namespaces import Listing, define_probe, split_namespaces
+from bot.probes.sysctl_net import parse_setting
+
+
+class NamespaceSysctls(Facts):
+    """The matching sysctls of one network namespace."""
+
+    label: str
+    """Display name of the namespace."""
+    values: dict[str, str]
+    """Values by key, with single spaces. A namespace lacks the keys that apply to the whole host."""
+
+
+class SysctlListing(Listing):
+    """The matching sysctls of every network namespace."""
+
+    namespaces: dict[str, NamespaceSysctls]
+    """By namespace id. The host's own comes first."""
+
+
+def build_probe(patterns: Iterable[str]) -> Probe[SysctlListing]:
+    """A probe that reads at least the keys that contain one of these globs.
+
+    Only letters, digits and wildcards reach the host. A wildcard for each separator also covers both spellings of an
+    interface with a dot.
+    """
+    globs = (re.sub(r"(?:\[.*\]|[^A-Za-z0-9_-])+", "*", f"*{pattern}*") for pattern in patterns)
+    return with_parameters(PROBE, sysctl_patterns=" ".join(globs))
+
+
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SysctlListing:
+    """Raises ParseError."""
+    output = split_namespaces(readings[-1].text, other_facts)
+    namespaces = {
+        netns: NamespaceSysctls(label=output.labels[netns], values=_parse_values(lines))
+        for netns, lines in output.lines.items()
+    }
+    return SysctlListing(namespaces=namespaces, read=output.read, unseen=output.unseen)
+
+
+def _parse_values(lines: Iterable[str]) -> dict[str, str]:
+    values: dict[str, str] = {}
+    for key, line in map(parse_setting, lines):
+        values[key] = f"{values[key]} {line}" if key in values else line
+    return values
+
+
+PROBE = define_probe(
+    "all_sysctls",
+    "Which value does this sysctl have in each namespace?",
+    UNPRIVILEGED + read_script(__name__, "sysctls.sh"),
+    parse,
+    SysctlListing,
+)

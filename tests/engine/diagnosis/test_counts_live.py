@@ -1,0 +1,186 @@
+"""On generated hosts, `sockets`, `queues` and `sysctl` agree with /proc and `ss`, also through the gate."""
+
+import re
+import subprocess
+import sys
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+import pytest
+
+from bot import probes
+from bot.app.system import SystemClock
+from bot.core.gate.requests import probe_file_name
+from bot.core.hosts.host import Host
+from bot.core.report.counts import CountedThing, HostCounts
+from bot.core.visit.shell import MAX_NETNS
+from bot.engine.diagnosis.counts import TABLE_SPECS, CountReader, count_host
+from bot.engine.diagnosis.observe import Observer
+from bot.engine.ports.hosts import ProgramOutput
+from tests.engine.diagnosis import generated_host
+from tests.fakes.gate import GateHost, frame
+
+pytestmark = pytest.mark.needs("root", "unshare", "nsenter", "ip", "ss", "mawk", "gawk", "busybox")
+UNSHARE = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
+TOOLS = {
+    "debian": (),
+    "red-hat": ("awk=gawk", "sh=bash"),
+    "alpine": tuple(f"{tool}=busybox" for tool in ("awk", "find", "grep", "ls", "xargs", "head", "sh")),
+}
+
+
+@dataclass(frozen=True)
+class GeneratedHost:
+    pid: int
+    gate: GateHost | None = None
+    user: Sequence[str] = ()
+
+    def execute(self, *argv: str, stdin: bytes = b"") -> bytes:
+        command = ["nsenter", "-t", str(self.pid), "-n", "-m", "-p", *argv]
+        return subprocess.run(command, input=stdin, stdout=subprocess.PIPE, check=True).stdout
+
+    async def run(self, _host: Host, program: str, **_limits: float) -> ProgramOutput:
+        if self.gate is None:
+            stdout, status = self.execute(*self.user, "sh", stdin=program.encode()), b"0"
+        else:
+            framed = self.execute(*self.gate.argv, stdin=frame(program))
+            stdout, _, status = framed.removeprefix(b"bf00d\n").rpartition(b"\nef00d ")
+        return ProgramOutput(stdout, int(status), root=not self.user, root_reason="", host_key="key")
+
+    async def count(self, kind: CountedThing, match: str = "") -> HostCounts:
+        host = Host(name="web-1", address="127.0.0.1", gate=self.gate is not None)
+        reader = CountReader(Observer(self, SystemClock(), probes.catalog()), kind, match)
+        return count_host(kind, host, await reader.visit(host, TABLE_SPECS[kind].probes), match)
+
+    def list_processes(self) -> list[Path]:
+        return list(Path(f"/proc/{self.pid}/root/proc").glob("[0-9]*"))
+
+    def count_sockets(self) -> Counter[int]:
+        return Counter(
+            int(process.name)
+            for process in self.list_processes()
+            for link in (process / "fd").iterdir()
+            if str(link.readlink()).startswith("socket:")
+        )
+
+    def run_ss(self, options: str) -> list[str]:
+        """The rows of `ss -p` in every namespace. A process name can contain a line break."""
+        pids = {(process / "ns/net").readlink(): process.name for process in self.list_processes()}
+        files = ["/run/netns/empty", *(f"/proc/{pid}/ns/net" for pid in pids.values())]
+        text = b"".join(self.execute("nsenter", f"--net={file}", "ss", "-Hnp", *options.split()) for file in files)
+        return re.findall(r"(?ms)^\w.*?(?=^\w|\Z)", text.decode())
+
+
+@contextmanager
+def generate_host(seed: int, containers: int = 4, tools: Sequence[str] = ()) -> Iterator[GeneratedHost]:
+    argv = [*UNSHARE, sys.executable, generated_host.__file__, str(seed), str(containers), *tools]
+    with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+        assert process.stdout.readline() == b"ready\n"
+        yield GeneratedHost(int(Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text()))
+
+
+def get_pid(row) -> int:
+    return int(row["process"].rpartition("[")[2].rstrip("]"))
+
+
+def list_holders(ss_row: str) -> list[int]:
+    return [int(pid) for pid in re.findall(r",pid=(\d+),", ss_row)]
+
+
+async def assert_counts_agree(host: GeneratedHost) -> None:
+    sockets, queues = [await host.count(kind) for kind in (CountedThing.SOCKETS, CountedThing.QUEUES)]
+    assert [(counts.read, counts.unread, counts.left_out) for counts in (sockets, queues)] == [(1, (), 0)] * 2
+    assert [row["sockets"] for row in sockets.rows] == sorted(host.count_sockets().values(), reverse=True)
+    assert {get_pid(row): row["sockets"] for row in sockets.rows} == host.count_sockets()
+    close_wait = Counter(pid for row in host.run_ss("-t state close-wait") for pid in list_holders(row))
+    assert Counter({get_pid(row): row["close_wait"] for row in sockets.rows}) == close_wait
+    listed = Counter(pid for row in host.run_ss("-tuxa") for pid in list_holders(row))
+    assert Counter({get_pid(row): row["sockets"] - row["detached"] for row in sockets.rows}) == listed
+    assert sorted(
+        (str(row["waiting"]), str(row["limit"]), row["listener"], get_pid(row)) for row in queues.rows
+    ) == sorted((*row.split()[:3], min(list_holders(row))) for row in host.run_ss("-t state listening"))
+
+
+@pytest.mark.parametrize("tools", TOOLS)
+@pytest.mark.parametrize("seed", range(3))
+async def test_sockets_and_queues_agree_with_proc_and_ss(seed: int, tools: str) -> None:
+    with generate_host(seed + 10 * list(TOOLS).index(tools), tools=TOOLS[tools]) as host:
+        await assert_counts_agree(host)
+
+
+async def test_the_gate_gives_the_same_counts(tmp_path: Path) -> None:
+    with generate_host(100) as host:
+        await assert_counts_agree(replace(host, gate=GateHost(tmp_path)))
+
+
+@pytest.mark.slow
+async def test_more_namespaces_than_a_diagnosis_reads_are_counted() -> None:
+    with generate_host(101, containers=MAX_NETNS + 8) as host:
+        sockets, queues = [await host.count(kind) for kind in (CountedThing.SOCKETS, CountedThing.QUEUES)]
+        assert {get_pid(row): row["sockets"] for row in sockets.rows} == host.count_sockets()
+    assert len({row["place"] for row in queues.rows}) == MAX_NETNS + 10  # with the host's own, and the empty one
+    assert (sockets.unread, queues.unread) == ((), ())
+
+
+@pytest.mark.parametrize("kind", [CountedThing.SOCKETS, CountedThing.QUEUES, CountedThing.SYSCTL])
+async def test_an_older_gate_gives_a_partial_answer_and_says_so(tmp_path: Path, kind: CountedThing) -> None:
+    gate = GateHost(tmp_path)
+    (gate.root / "current/probes" / probe_file_name(TABLE_SPECS[kind].listing)).unlink()
+    table = tmp_path / "current/table"
+    table.write_text(re.sub(r"parameter\tsysctl_patterns.*\n", "", table.read_text()))
+    with generate_host(102) as host:
+        counts = await replace(host, gate=gate).count(kind)
+    assert counts.rows
+    assert "netdiag gate script" in counts.unread[0]
+    assert kind is CountedThing.SOCKETS or "was not read" in counts.unread[-1]  # it cannot enter the empty namespace
+
+
+@pytest.mark.needs("setpriv")
+@pytest.mark.parametrize("kind", [CountedThing.SOCKETS, CountedThing.QUEUES, CountedThing.SYSCTL])
+async def test_what_a_user_may_not_read_is_reported(kind: CountedThing) -> None:
+    with generate_host(103) as host:
+        counts = await replace(host, user=("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups")).count(kind)
+    assert counts.read < 0.5
+    assert any(reason.startswith("could not read") for reason in counts.unread)
+
+
+async def test_root_does_not_open_a_namespace_that_is_mounted_where_users_may_write() -> None:
+    with generate_host(104, containers=0) as host:
+        host.execute("sh", "-ec", "mkdir -m 777 /run/shared; touch /run/shared/ns; unshare --net=/run/shared/ns true")
+        counts = await host.count(CountedThing.QUEUES)
+    assert counts.read == 0.667
+    assert "is not mounted in /run/netns" in counts.unread[0]
+
+
+VLAN_KEY = "net.ipv4.conf.eth1/100.rp_filter"
+SYSCTL_MATCHES = {
+    VLAN_KEY: [VLAN_KEY],
+    "net.ipv4.conf.eth1.100.rp_filter": [VLAN_KEY],
+    "/proc/sys/net/ipv4/conf/eth1.100/rp_filter": [VLAN_KEY],
+    "net.ipv4.conf.eth*.rp_filter": [VLAN_KEY],
+    "net.ipv4.tcp_retries*": ["net.ipv4.tcp_retries1", "net.ipv4.tcp_retries2"],
+    "tcp_retries[2-9]": ["net.ipv4.tcp_retries2"],
+    "orphan_retr": ["net.ipv4.tcp_orphan_retries"],
+    "net.ipv4.tcp_ecn": ["net.ipv4.tcp_ecn"],
+    "net.ipv4.tcp_fastopen_k*": [],
+    "net.ipv6.conf.lo.stable*": [],
+    "net.ipv4.route.flus*": [],
+    "a b;$(id)|é": [],
+}
+
+
+@pytest.mark.parametrize("tools", TOOLS)
+async def test_sysctl_searches_every_key_in_every_namespace(tmp_path: Path, tools: str) -> None:
+    with generate_host(105, tools=TOOLS[tools]) as host:
+        host = replace(host, gate=GateHost(tmp_path))  # noqa: PLW2901
+        host.execute("ip", "link", "add", "eth1.100", "type", "veth", "peer", "name", "far")
+        host.execute("nsenter", "--net=/run/netns/empty", "sh", "-c", "echo 3 >/proc/sys/net/ipv4/tcp_retries2")
+        for match, keys in SYSCTL_MATCHES.items():
+            counts = await host.count(CountedThing.SYSCTL, match)
+            assert (sorted({row["key"] for row in counts.rows}), counts.unread) == (keys, ()), match
+        usual, changed = (await host.count(CountedThing.SYSCTL, "tcp_retries2")).rows
+    assert re.fullmatch(r"host, .* and 2 more", usual["place"])
+    assert (changed["value"], changed["place"]) == ("3", "empty")
