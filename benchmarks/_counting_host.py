@@ -1,0 +1,97 @@
+"""A busy host with a real sshd, `netdiag serve` and the local Slack. It runs as process 1 of its own namespaces.
+
+Each request is a line of JSON that names a tool and a command. The answer is the time in seconds until its result.
+"""
+
+import asyncio
+import json
+import os
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+from benchmarks._busy_host import HostSize, start_processes
+from benchmarks._sshd import PORT, SshdFleet, hide_startup_files, host_address
+from netdiag_demo.slack import LocalSlack
+
+CHANNEL = "#netops"
+TIMEOUT = 60.0
+PAUSE_SECONDS = 1.0
+"""Slack accepts one message per second in a channel."""
+
+
+async def start_bot(slack: LocalSlack, directory: Path) -> None:
+    host = {"address": host_address(0), "port": PORT, "user": "root", "key": str(directory / "id")}
+    inventory = directory / "inventory"
+    inventory.mkdir()
+    (inventory / "hosts.yaml").write_text(json.dumps({"hosts": {"web-1": host}}))
+    (inventory / "known_hosts").write_text((directory / "known_hosts").read_text())
+    settings = {
+        "INVENTORY": str(inventory),
+        "STATE": str(directory / "state"),
+        "SSH_CONFIG": "none",
+        "SLACK_API_URL": slack.api_url,
+        "SLACK_BOT_TOKEN": slack.bot_token,
+        "SLACK_APP_TOKEN": slack.app_token,
+    }
+    environment = os.environ | {f"NETDIAG_{name}": value for name, value in settings.items()}
+    with (directory / "bot.log").open("wb") as log:
+        await asyncio.create_subprocess_exec(
+            sys.executable, "-m", "bot", "serve", env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+        )
+    await slack.wait_until(lambda: slack.connections, TIMEOUT)
+
+
+async def time_bot(slack: LocalSlack, command: str) -> float:
+    """From the slash command until Slack has the table. Raises RuntimeError for an incomplete one."""
+    await asyncio.sleep(PAUSE_SECONDS)
+    earlier_count = len(slack.messages(CHANNEL))
+
+    def list_answers() -> list[str]:
+        messages = slack.messages(CHANNEL)[earlier_count:]
+        return [message.text for message in messages if message.text.startswith("web-1: ")]
+
+    started = time.monotonic()
+    await slack.command("alice", CHANNEL, f"/netdiag {command} web-1")
+    await slack.wait_until(list_answers, TIMEOUT)
+    seconds = time.monotonic() - started
+    if "incomplete" in list_answers()[0] or "unknown" in list_answers()[0]:
+        raise RuntimeError(list_answers()[0])
+    return seconds
+
+
+def time_ssh(directory: Path, command: str, *, shares_connection: bool) -> float:
+    options = [f"UserKnownHostsFile={directory}/known_hosts", f"IdentityFile={directory}/id", f"Port={PORT}"]
+    if shares_connection:
+        options += ["ControlMaster=auto", f"ControlPath={directory}/control", "ControlPersist=600"]
+    argv = ["ssh", "-F", "none", *(f"-o{option}" for option in options), f"root@{host_address(0)}", command]
+    started = time.monotonic()
+    subprocess.run(argv, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True)
+    return time.monotonic() - started
+
+
+async def serve(directory: Path) -> None:
+    async with await LocalSlack.start() as slack:
+        await start_bot(slack, directory)
+        while line := await asyncio.to_thread(sys.stdin.readline):
+            request = json.loads(line)
+            if request["tool"] == "netdiag":
+                seconds = await time_bot(slack, request["command"])
+            else:
+                seconds = time_ssh(directory, request["command"], shares_connection=request["tool"] == "shared_ssh")
+            print(json.dumps(seconds), flush=True)
+
+
+def main() -> None:
+    directory = Path(sys.argv[1])
+    start_processes(HostSize(**json.loads(sys.argv[2])))
+    hide_startup_files()
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", "/run"], check=True)
+    Path("/run/sshd").mkdir()
+    SshdFleet(directory, 1, None)
+    asyncio.run(serve(directory))
+
+
+if __name__ == "__main__":
+    main()
