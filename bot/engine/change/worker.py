@@ -119,7 +119,7 @@ async def _start_ready_changes(
     await expire_old_changes(context)
     records = await context.store.list(states=sorted({ChangeState.APPROVED} | IN_FLIGHT_STATES))
     approved_records = [record for record in records if record.state is ChangeState.APPROVED]
-    retries.retain({record.change.id for record in approved_records})
+    retries.retain({record.change.id for record in records})  # a change is CLAIMED during each attempt
     for stale_key in context.errors.keys() - {record.change.id for record in approved_records} - LOOP_NAMES:
         del context.errors[stale_key]
     busy_hosts = {record.change.host for record in records if record.state in IN_FLIGHT_STATES}

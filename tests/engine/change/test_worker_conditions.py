@@ -56,6 +56,17 @@ async def test_the_worker_starts_the_oldest_change_of_at_most_eight_idle_hosts()
     assert not retries.is_due("c0", 0), "its host was unreachable"
 
 
+async def test_the_backoff_is_not_reset_while_an_attempt_is_running() -> None:
+    bot = make_bot()
+    retries = worker.RetrySchedule()
+    seed(bot, build_change(id="c1"), state=ChangeState.CLAIMED)
+    retries.postpone("c1", 1000)
+    async with asyncio.TaskGroup() as tasks:
+        await worker._start_ready_changes(bot, tasks, {}, retries)
+    retries.postpone("c1", 1000)
+    assert not retries.is_due("c1", 1001.5)
+
+
 @pytest.mark.parametrize(
     ("own", "seconds", "alive"),
     [(False, -19, True), (False, -20, False), (False, 19, True), (False, 20, False), (True, 0, False)],
