@@ -38,9 +38,7 @@ def add_config_test(plan: Plan, name: str, snapshot: Snapshot) -> Plan:
         return plan
     if details.untestable:
         reason = _UNTESTABLE_REASONS.get(details.untestable, "its files could not all be identified")
-        return _add_gap(
-            plan, "its configuration is not tested first", f"A config test is not possible, because {reason}."
-        )
+        return _add_gap(plan, "not tested first", f"A config test is not possible, because {reason}.")
     # The host's limits know the service by its own name, not by an alias.
     service = details.server if details.name.endswith(".socket") else details.name
     test_description = f"Tests the configuration ({CONFIG_TESTS[details.software]}), and stops if it has an error."
@@ -85,7 +83,7 @@ def add_affected_units(
 
 def _add_gap(plan: Plan, warning: str, explanation: str) -> Plan:
     """The card has room for the warning, and its details for the explanation."""
-    return plan.model_copy(update={"impact": f"{plan.impact}; {warning}", "does": f"{plan.does} {explanation}"})
+    return plan.model_copy(update={"impact": f"{plan.impact} ({warning})", "does": f"{plan.does} {explanation}"})
 
 
 def _prepend_warning(plan: Plan, text: str) -> Plan:

@@ -82,7 +82,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     wait_seconds = kill_after or WAIT_SECONDS
     readable = [f"kill -TERM {pid}", f"# Waits up to {wait_seconds} s for it to exit."]
     if kill_after:
-        readable.append(f"kill -KILL {pid}  # if it has not")
+        readable.append(f"kill -KILL {pid}  # if still running")
         wait_note = f"SIGKILL if it is still running after {wait_seconds} s"
     else:
         wait_note = f"waits up to {wait_seconds} s for it to exit"
@@ -100,7 +100,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         told=(f"Sends SIGTERM to {process.process} (pid {pid}), and {wait_note}.",),
         readable=(tuple(readable),),
         impact="all its connections drop, and it stays down unless something starts it again",
-        not_fixed="the bug in the application, which will leak again after a restart",
+        not_fixed="a cause inside the application, such as a leak",
     )
 
 

@@ -29,7 +29,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.probes.unit_details import UnitDetails, UnitDetailsFacts
 from bot.probes.units import SocketUnit, Unit, UnitsFacts
 
-_IMPACT = "the restart drops open connections and applies any pending config changes"
+_IMPACT = "the restart drops open connections and applies pending config changes"
 _NOT_FIXED = "a cause inside the application, such as a leak or a stall"
 
 WATCH_SECONDS = 5

@@ -17,7 +17,7 @@ from bot.cli.options import (
     run_coroutine,
 )
 from bot.core.change.kill_switch import HaltStatus, KillSwitchDecision
-from bot.core.change.wording import label_steps
+from bot.core.change.wording import describe_change_hosts, label_steps
 from bot.core.errors import NoStore
 from bot.core.text import format_count, sanitize_text
 from bot.core.timestamps import humanize_timestamps
@@ -90,7 +90,7 @@ def _confirm_resume(status: HaltStatus) -> None:
     out.print(Text(f"As soon as changes resume, {format_count(len(status.approved), 'approved change')} will run:"))
     for record in status.approved:
         change = record.change
-        out.print(Text(f"  {change.host}: {label_steps(change)} (approved by {record.voters})"))
+        out.print(Text(f"  {describe_change_hosts(change)}: {label_steps(change)} (approved by {record.voters})"))
         out.print(Text(f'    to cancel it: netdiag deny {change.id} --reason "..."', style="dim"))
     if not typer.confirm("Resume?"):
         raise typer.Exit(EXIT_NOT_DONE)

@@ -56,7 +56,7 @@ def restore(
     """
     from bot.app.backup_log import restore_and_log  # noqa: PLC0415
     from bot.core.change.approval import ChangeState  # noqa: PLC0415
-    from bot.core.change.wording import label_steps  # noqa: PLC0415
+    from bot.core.change.wording import describe_change_hosts, label_steps  # noqa: PLC0415
 
     settings = command_settings(state=state)
     result, audit_error = run_coroutine(lambda: restore_and_log(settings, file.absolute(), force=force))
@@ -66,7 +66,9 @@ def restore(
     for record in result.need_approval:
         scope = "needs" if record.state is ChangeState.PENDING else "had started; the rest of it needs"
         change = record.change
-        terminal.print_line(f"{change.id} ({change.host}: {label_steps(change)}) {scope} a new approval")
+        terminal.print_line(
+            f"{change.id} ({describe_change_hosts(change)}: {label_steps(change)}) {scope} a new approval"
+        )
     if result.halt:
         terminal.print_line(f"the kill switch is still set: delete {result.halt} to allow changes again")
     terminal.warn_unlogged(audit_error)

@@ -213,7 +213,7 @@ cards:
           systemctl restart nginx
       *Why: *nginx is dropping connections on :80.
       *High risk: *open connections are closed.
-      *Rollback: *lower `somaxconn` 4096 → 128; none for “restart nginx”.
+      *Rollback: *lower `somaxconn` 4096 → 128. “restart nginx” cannot be rolled back.
       [Approve (Approve this? node-3: raise somaxconn 128 → 4096, then restart nginx. High risk: open connections are closed. It can be partly rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 2 approvals from @U0BOB and @U0CAROL, because service.restart is high risk · expires 09:15 · requested by dave
   what was done may stay:

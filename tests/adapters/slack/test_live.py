@@ -528,6 +528,7 @@ async def test_an_approval_may_have_a_reason_which_stays_on_the_card_and_in_the_
     ).ok
     await bot.slack.wait_until(lambda: bot.slack.views("bob"))
     assert "net.core.somaxconn 128 → 4096" in str(join_runs(bot.slack.views("bob")[0].blocks))
+    assert "Low risk" in str(bot.slack.views("bob")[0].blocks)
     assert "deny.reason" in (await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": " "}})).errors
     assert bot.store.records["c10aaaa"].state is ChangeState.PENDING
     assert (await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": "INC-4711,\nshop is down"}})).ok

@@ -1,6 +1,6 @@
 """A change proposed before an upgrade can still be approved, and the earlier version can still read it.
 
-The files in `stored` were written by netdiag before changes had rollback text, and before they had a title.
+The files in `stored` were written by netdiag before changes had rollback text, a title, or an outline of each host.
 """
 
 import json

@@ -202,7 +202,12 @@ def read_card_and_plan(record: ChangeRecord, fleet: Fleet) -> list[str]:
     console = terminal.stdout()
     with console.capture() as capture:
         console.print(render_plan(record, None), width=300)
-    return [read_message(build_change_card(record, "token", fleet.first.clock.now())).replace("`", ""), capture.get()]
+    return [
+        read_message(build_change_card(record, "token", fleet.first.clock.now())).translate(
+            str.maketrans("", "", "`*")
+        ),
+        capture.get(),
+    ]
 
 
 def describe_raise(old: int, pid: int, impact: str) -> dict[str, Any]:

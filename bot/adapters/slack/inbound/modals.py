@@ -19,11 +19,11 @@ from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_
 from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.receipts import find_record_by_token
 from bot.adapters.slack.views import answers, digest
-from bot.adapters.slack.views.change_card import APPROVE_WITH_REASON, DENY
+from bot.adapters.slack.views.change_card import APPROVE_WITH_REASON, DENY, write_confirmation
 from bot.adapters.slack.views.forms import run as form
 from bot.adapters.slack.views.forms import silence as silence_form
 from bot.adapters.slack.views.forms.fields import read_state
-from bot.core.change.wording import label_steps
+from bot.core.change.wording import describe_change_hosts, label_steps
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
 from bot.engine.ports import value_kinds
@@ -105,7 +105,7 @@ class FormHandlers:
         """Open the form that asks for the reason of a decision. Nothing is decided until it is submitted."""
         await ack()
         click = clicks.read_click(body)
-        view = reasons.build_reason_form(click, await self._describe_change(click.token))
+        view = reasons.build_reason_form(click, await self._describe_change(click))
         if not await self.open_view(str(body.get("trigger_id", "")), view):
             await click.reply(
                 self.api, answers.short_answer("The form could not be opened.", "Try again from the card.")
@@ -185,15 +185,17 @@ class FormHandlers:
                 self.api, requester, answers.short_answer("The form could not be opened.", usage), key=f"say:{trigger}"
             )
 
-    async def _describe_change(self, token: str) -> str:
+    async def _describe_change(self, click: clicks.Click) -> str:
         try:
-            record = await find_record_by_token(self.store, token)
+            record = await find_record_by_token(self.store, click.token)
         except StoreUnavailable:
             log.exception("slack.reason.unread")
             return ""
-        if record is not None:
-            return f"{record.change.host}: {label_steps(record.change)}"
-        return ""
+        if record is None:
+            return ""
+        if click.action == APPROVE_WITH_REASON:  # the form takes the place of the confirmation
+            return write_confirmation(record.change)
+        return f"{describe_change_hosts(record.change)}: {label_steps(record.change)}"
 
     async def store_submission(self, ack: Ack, view: Body, kind: str, request: Body, field: str) -> None:
         job = Job(kind, f"view:{view.get('id')}:{view.get('hash')}", request)

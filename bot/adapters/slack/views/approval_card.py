@@ -139,5 +139,5 @@ def _describe_rollback(change: Change, undo: str) -> str:
         f"“{step.plan.title or step.plan.summary}”" for step in list_irreversible_steps(change)
     )
     if irreversible_titles:
-        return f"{undo}; none for {irreversible_titles}."
+        return f"{undo}. {irreversible_titles} cannot be rolled back"
     return undo if change.others or change.keeps else f"{undo}; automatic on failure"

@@ -107,14 +107,16 @@ def build_thread_notice(context: NoticeContext, notices: Sequence[Notice]) -> Me
 def _build_no_action_notice(notice: NoticeContext, reader: str) -> Message | None:
     """The notice when the reader has nothing to do. None while a decision is needed."""
     record = notice.record
-    host = notice.record.change.host
+    host = describe_change_hosts(record.change)
     if not is_waiting(record, notice.now):
         similar_note = _describe_similar(notice)
         outcome = describe_end(record, reader, more_waiting=bool(similar_note), status=notice.status)
         return _build_message(outcome, similar_note or f"{label_steps(record.change)}.")
     if notice.halted:
         return _build_message(
-            shorten_heading(f"{_name_fix_or_rollback(record, 'the').capitalize()} on {host} is on hold.", host),
+            shorten_heading(
+                f"{_name_fix_or_rollback(record, 'the').capitalize()} on {host} is on hold.", record.change.host
+            ),
             f"All changes are stopped: {notice.halted}.",
         )
     if is_acknowledged(record, notice.state):
@@ -129,7 +131,7 @@ def _build_no_action_notice(notice: NoticeContext, reader: str) -> Message | Non
 def describe_end(record: ChangeRecord, reader: str = "", *, more_waiting: bool = False, status: str = "") -> str:
     """The outcome of a change, addressed to `reader`. `more_waiting`: similar changes are still pending."""
     no_action_note = "" if more_waiting else "No action needed."
-    host = shorten_heading(record.change.host, record.change.host)
+    host = shorten_heading(describe_change_hosts(record.change), record.change.host)
     fix_label = f"{format_step(record.change) or _name_fix_or_rollback(record, 'the')} on {host}"
     if record.state is ChangeState.DENIED:
         denier = "You" if record.denied_by == reader else record.denied_by

@@ -162,7 +162,7 @@ def _find_display_problem(card: Message, record: ChangeRecord) -> str | None:
         return f"it exceeds Slack's limits ({violations[0].message})"
     if (length := text_length(details)) > TEXT_BUDGET:
         return f"it is {length} characters long, and Slack may truncate it after {TEXT_BUDGET}"
-    question = _confirmation_text(record.change)
+    question = write_confirmation(record.change)
     if len(question) > CONFIRMATION_MAX:
         return (
             f"its summary is too long for the confirmation dialog ({len(question)} characters, "
@@ -183,7 +183,7 @@ def _all_texts(part: object) -> Iterator[str]:
             yield from _all_texts(child)
 
 
-def _confirmation_text(change: Change) -> str:
+def write_confirmation(change: Change) -> str:
     """Repeat the host, change and risk, because a different card may have scrolled under the user's finger."""
     summary = sanitize_text(f"{describe_change_hosts(change)}: {end_sentence(describe_steps(change))}", TEXT_LIMIT)
     rollback_note = f"It {describe_reversibility(change)}."
@@ -196,7 +196,7 @@ def _confirmation_text(change: Change) -> str:
 def _approve_button(record: ChangeRecord, token: str) -> Element:
     is_last_approval = record.people - len(record.votes) <= 1
     confirmation_dialog = build_confirmation(
-        "Run this now?" if is_last_approval else "Approve this?", _confirmation_text(record.change), "Approve"
+        "Run this now?" if is_last_approval else "Approve this?", write_confirmation(record.change), "Approve"
     )
     button = build_button(APPROVE, "Approve", token, f"Approve this fix on {describe_change_hosts(record.change)}")
     return button | {"style": "primary", "confirm": confirmation_dialog}

@@ -1,4 +1,4 @@
-"""Builds the *Details* modal: what each step does, and the caveats. *Full program* has the exact text. No I/O."""
+"""Builds the *Details* modal: the caveats, and what each step does. *Full program* has the exact text. No I/O."""
 
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest
@@ -42,13 +42,13 @@ MAX_CHECKS = 4
 def build_change_summary(record: ChangeRecord, token: str) -> dict[str, Any]:
     change = record.change
     blocks = list(build_history_blocks(record, readback=False))
+    if caveats := list(_list_caveats(change)):
+        blocks.append(rich_text_block(bold_line("Caveats"), bullet_list(caveats)))
     for number, step in enumerate(list_steps(change), 1):
         label = f"Step {number}" if change.later else change.host
         blocks.append(
             rich_text_block(bold_line(f"{label}: {read_plan_title(step.plan)}"), *_describe_step(step, change))
         )
-    if caveats := list(_list_caveats(change)):
-        blocks.append(rich_text_block(bold_line("Notes"), bullet_list(caveats)))
     blocks.append(actions_block(build_button(FULL_PROGRAM, "Full program", token)))
     blocks.append(context_block(f"Change {change.id} on {change.host}. The full program has every command and check."))
     return modal_view("Details", blocks)
@@ -58,15 +58,15 @@ def labeled_host_lines(name: str, texts_by_hosts: Sequence[tuple[str, str]]) -> 
     """One line for each group of hosts that has a text. The hosts are named unless they are ""."""
     for hosts, text in texts_by_hosts:
         if text:
-            hosts_runs = [text_run(f"on {hosts}, ", max_length=TEXT_LIMIT)] if hosts else []
-            yield bold_line(f"{name}: ", *hosts_runs, text_run(end_sentence(text), max_length=TEXT_LIMIT))
+            label = text_run(f"{name} on {hosts}: " if hosts else f"{name}: ", bold=True, max_length=TEXT_LIMIT)
+            yield text_line(label, text_run(end_sentence(text), max_length=TEXT_LIMIT))
 
 
 def _list_caveats(change: Change) -> Iterator[Element]:
     follow_ups = ", then ".join(step.title or step.action for step in follow_chain(change.then))
-    yield from _labeled_lines("Hosts", describe_other_hosts(change))
     yield from labeled_host_lines("Does not fix", group_by_hosts(change, lambda outline: outline.not_fixed))
     yield from labeled_host_lines("Not persistent", group_by_hosts(change, lambda outline: outline.keep))
+    yield from _labeled_lines("Order", describe_other_hosts(change))
     yield from _labeled_lines("Automatic rollback", _describe_rollback_trigger(change))
     yield from _labeled_lines("Verification", describe_verification(change))
     yield from _labeled_lines("May follow, with a separate approval", follow_ups)

@@ -21,7 +21,7 @@ from bot.adapters.slack.views.blocks import (
 )
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.kill_switch import HaltStatus, KillSwitch
-from bot.core.change.wording import label_steps
+from bot.core.change.wording import describe_change_hosts, label_steps
 from bot.core.text import format_count
 from bot.core.timestamps import parse_timestamp
 
@@ -115,7 +115,9 @@ def _approved_changes_blocks(status: HaltStatus, *, brief: bool = False) -> Iter
         yield rich_text_block(bold_line(f"{_approved_changes_heading(status)}."))
     for record in status.approved[:MAX_LISTED]:
         voters = f" Approved by {record.voters}." if record.voters else ""
-        yield rich_text_block(bold_line(f"{record.change.host}: ", f"{label_steps(record.change)}.{voters}"))
+        yield rich_text_block(
+            bold_line(f"{describe_change_hosts(record.change)}: ", f"{label_steps(record.change)}.{voters}")
+        )
         yield actions_block(_cancel_button(record))
     if len(status.approved) > MAX_LISTED:
         yield rich_text_block(
@@ -179,4 +181,4 @@ def describe_ready(status: HaltStatus) -> list[str]:
 
 
 def _name_fix(record: ChangeRecord) -> str:
-    return f"{record.change.host}: {label_steps(record.change)}"
+    return f"{describe_change_hosts(record.change)}: {label_steps(record.change)}"

@@ -28,7 +28,7 @@ from bot.adapters.slack.views.blocks import (
 )
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.sequence import overall_risk
-from bot.core.change.wording import label_steps
+from bot.core.change.wording import describe_change_hosts, label_steps
 from bot.core.faults.fault import Fault
 from bot.core.faults.silence import Silence
 from bot.core.report.report import SEVERITY_RANK, Severity, Status
@@ -126,7 +126,7 @@ def _waiting_blocks(
 def _fix_line(record: ChangeRecord, links: Mapping[str, str]) -> Element:
     change = record.change
     link = links.get(record.change.id)
-    name = shorten_heading(change.host, change.host)
+    name = shorten_heading(describe_change_hosts(change), change.host)
     host_element = text_link(link, name) if link else text_run(name, bold=True)
     if record.votes:
         votes_text = f"{len(record.votes)} of {record.people} approved"

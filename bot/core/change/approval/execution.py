@@ -10,7 +10,12 @@ from datetime import datetime, timedelta
 from bot.core.change.approval.record import ChangeOutcome, ChangeRecord, Conditions, Decision, Declined, Effect, Vote
 from bot.core.change.approval.transition_request import CLOCK_TOLERANCE, TransitionRequest
 from bot.core.change.approval.transition_table import MANUAL_OUTCOMES, TRANSITIONS, ChangeState, ChangeTransition
-from bot.core.change.approval.votes import current_requirement, describe_unverified_votes, find_counted_voter
+from bot.core.change.approval.votes import (
+    VOID_APPROVAL,
+    current_requirement,
+    describe_unverified_votes,
+    find_counted_voter,
+)
 from bot.core.change.change import Plan
 from bot.core.change.host_program import DEFAULT_LAYOUT, max_duration
 from bot.core.change.policy import ApprovalRequirement, PolicyDenial, find_requirement
@@ -103,7 +108,7 @@ def _evaluate_approval(
     if len(votes) < quorum:
         description = "; ".join(void_reasons) or f"the policy now requires {quorum} approvals"
         fields = {"votes": votes, "people": quorum, "owner": None, "lease": None}
-        reason = f"the approval is no longer valid: {description}"
+        reason = f"{VOID_APPROVAL}{description}"
         return transition.move_to(ChangeState.PENDING, {"void": list(void_reasons)}, reason=reason, **fields)
     lookup_failures = describe_unverified_votes(votes, accounts or {})
     if len(votes) - len(lookup_failures) < quorum:

@@ -6,8 +6,9 @@ from datetime import datetime
 from bot.core.change.approval.record import ChangeRecord, Decision, Declined
 from bot.core.change.approval.transition_request import TransitionRequest, find_expiry_reason
 from bot.core.change.approval.transition_table import ChangeState, ChangeTransition
+from bot.core.change.approval.votes import VOID_APPROVAL
 
-RESTORED = "the approval is no longer valid: the store was restored from a backup"
+RESTORED = f"{VOID_APPROVAL}the store was restored from a backup"
 
 _TRANSITION_TO_PENDING = {
     ChangeState.PENDING: ChangeTransition.REVOKE,

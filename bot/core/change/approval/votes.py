@@ -17,6 +17,8 @@ from bot.core.people import AccountStatus
 from bot.core.report.report import Finding
 from bot.core.timestamps import format_timestamp, parse_timestamp
 
+VOID_APPROVAL = "the approval is no longer valid: "
+
 
 def required_approval(change: Change, conditions: Conditions) -> ApprovalRequirement | PolicyDenial:
     """The approval that the current policy requires for a change and all its steps, or why it is denied or frozen."""
@@ -147,7 +149,9 @@ def _format_tally(vote_count: int, quorum: int) -> str:
 def explain_lost_approval(record: ChangeRecord) -> str:
     """Why a pending change has lost a vote since the last one was cast, or ""."""
     is_tally = record.reason == _format_tally(len(record.votes), record.people)
-    return record.reason if record.state is ChangeState.PENDING and not is_tally else ""
+    if record.state is not ChangeState.PENDING or is_tally:
+        return ""
+    return record.reason.removeprefix(VOID_APPROVAL)
 
 
 def describe_unverified_votes(votes: Iterable[Vote], accounts: Mapping[str, AccountStatus]) -> Mapping[Vote, str]:

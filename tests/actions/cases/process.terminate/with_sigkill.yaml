@@ -6,10 +6,10 @@ card: |
   - Does: Sends SIGTERM to legacy-api (pid 4711), and SIGKILL if it is still running after 30 s.
   - Runs: kill -TERM 4711
   - Runs: # Waits up to 30 s for it to exit.
-  - Runs: kill -KILL 4711  # if it has not
+  - Runs: kill -KILL 4711  # if still running
   - Risk: high
   - Impact: all its connections drop, and it stays down unless something starts it again
-  - Does not fix: the bug in the application, which will leak again after a restart
+  - Does not fix: a cause inside the application, such as a leak
   - Result: legacy-api terminated
   There is no undo.
 plan:

@@ -18,7 +18,7 @@ card: |
   - Runs: systemctl stop --job-mode=ignore-requirements app.service
   - Runs: systemctl start app.socket app-admin.socket app.service
   - Risk: high
-  - Impact: the restart drops open connections and applies any pending config changes
+  - Impact: the restart drops open connections and applies pending config changes
   - Does not fix: a cause inside the application, such as a leak or a stall
   - Result: app.socket and app.service restarted
   There is no undo.

@@ -17,7 +17,7 @@ card: |
   - Runs: systemctl stop --job-mode=ignore-requirements echo.socket
   - Runs: systemctl start echo.socket
   - Risk: high
-  - Impact: the restart drops open connections and applies any pending config changes
+  - Impact: the restart drops open connections and applies pending config changes
   - Does not fix: a cause inside the application, such as a leak or a stall
   - Result: echo.socket restarted
   There is no undo.

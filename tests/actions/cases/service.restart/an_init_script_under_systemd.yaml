@@ -12,7 +12,7 @@ card: |
   - Change: restart old.service
   - Runs: systemctl restart old.service
   - Risk: high
-  - Impact: the restart drops open connections and applies any pending config changes
+  - Impact: the restart drops open connections and applies pending config changes
   - Does not fix: a cause inside the application, such as a leak or a stall
   - Result: old.service restarted
   There is no undo.

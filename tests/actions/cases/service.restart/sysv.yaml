@@ -6,7 +6,7 @@ card: |
   - Change: restart shop (main process 99)
   - Runs: service shop restart
   - Risk: high
-  - Impact: the restart drops open connections and applies any pending config changes
+  - Impact: the restart drops open connections and applies pending config changes
   - Does not fix: a cause inside the application, such as a leak or a stall
   - Result: shop restarted
   There is no undo.
