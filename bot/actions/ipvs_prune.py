@@ -1,7 +1,7 @@
 """Removes a dead or unused real server from an IPVS virtual service. A server that is in use is only drained.
 
 netdiag judges use from the packet counters, the connection entries and a test connection. The host judges it again
-before it sets the weight to 0, and once more before it deletes the server.
+before it changes anything.
 
 keepalived does not compare the table with its configuration, not even on a reload. It adds a configured server again
 when it restarts, and when the server's health check recovers.
@@ -294,8 +294,10 @@ def _build_plan(
         title = f"drain {server.address} (weight {server.weight} → 0)"
         done_title = f"{server.address} weight {server.weight} → 0"
     else:
-        # The second check finds a client that arrived between the first one and the drain.
-        change_steps = [require_unused, drain, require_unused, remove] if server.weight else [require_unused, remove]
+        # A client may reach an idle server between the check and the drain. A dead server is not checked again,
+        # because the drain ends the traffic that shows it to be dead.
+        recheck = [require_unused] if usage is None or usage.use == Use.IDLE else []
+        change_steps = [require_unused, *([drain, *recheck] if server.weight else []), remove]
         title = f"remove {server.address} from {format_service(server)}"
         done_title = f"{server.address} removed from {format_service(server)}"
     descriptions = {

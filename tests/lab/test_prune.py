@@ -21,7 +21,7 @@ from tests.lab.session import ALICE, BOB, LabSession, open_session
 from tests.lab.test_incident_ipvs import roll_back
 
 pytestmark = [
-    pytest.mark.parts("ipvs"),
+    pytest.mark.needs("fleet:ipvs"),
     pytest.mark.asyncio(loop_scope="module"),
     pytest.mark.slow,
     pytest.mark.timeout(900),
@@ -82,7 +82,7 @@ class Case:
 IN_USE = {
     "tcp-nat": Case("in use"),
     "tcp-open": Case("1 open connection", client="steady"),
-    "tcp-reset": Case("in use", client="reset"),
+    "tcp-reset": Case("in use", options="-g", client="reset"),
     "tcp-earlier": Case("recently completed", options="-g", client="once"),
     "tcp-direct": Case("in use", options="-g -w 3 -x 900 -y 100"),
     "tcp-tunnel": Case("in use", options="-i"),

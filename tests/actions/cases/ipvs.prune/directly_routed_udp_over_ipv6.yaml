@@ -13,11 +13,9 @@ card: |
   - Change: [fd00:2::2]:53 of [fd00:9::1]:53/udp is removed
   - Does: Stops if the server is in use.
   - Does: Sets its weight to 0, so it gets no new clients.
-  - Does: Stops if the server is in use.
   - Does: Deletes it from the IPVS table.
   - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -e -u '[fd00:9::1]:53' -r '[fd00:2::2]:53' -g -w 0
-  - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -d -u '[fd00:9::1]:53' -r '[fd00:2::2]:53'
   - Risk: medium
   - Impact: the server is dead (its address is unreachable)
@@ -34,7 +32,6 @@ plan:
   steps:
   - [netdiag-ipvs-unused, -u, '[fd00:9::1]:53', '[fd00:2::2]:53']
   - [ipvsadm, -e, -u, '[fd00:9::1]:53', -r, '[fd00:2::2]:53', -g, -w, '0']
-  - [netdiag-ipvs-unused, -u, '[fd00:9::1]:53', '[fd00:2::2]:53']
   - [ipvsadm, -d, -u, '[fd00:9::1]:53', -r, '[fd00:2::2]:53']
   precondition:
   - - - readlink

@@ -13,11 +13,9 @@ card: |
   - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is removed
   - Does: Stops if the server is in use.
   - Does: Sets its weight to 0, so it gets no new clients.
-  - Does: Stops if the server is in use.
   - Does: Deletes it from the IPVS table.
   - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:80 -m -w 0
-  - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.2:80
   - Risk: medium
   - Impact: the server is dead (its port is closed)
@@ -34,7 +32,6 @@ plan:
   steps:
   - [netdiag-ipvs-unused, -t, '10.9.0.1:6379', '10.0.2.2:80']
   - [ipvsadm, -e, -t, '10.9.0.1:6379', -r, '10.0.2.2:80', -m, -w, '0']
-  - [netdiag-ipvs-unused, -t, '10.9.0.1:6379', '10.0.2.2:80']
   - [ipvsadm, -d, -t, '10.9.0.1:6379', -r, '10.0.2.2:80']
   precondition:
   - - - readlink

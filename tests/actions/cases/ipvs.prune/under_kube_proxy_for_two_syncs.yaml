@@ -14,13 +14,11 @@ card: |
   - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is removed
   - Does: Stops if the server is in use.
   - Does: Sets its weight to 0, so it gets no new clients.
-  - Does: Stops if the server is in use.
   - Does: Deletes it from the IPVS table.
   - Does: Watches for 31 s, and fails if kube-proxy puts it back.
   - Does: Watches for another 31 s.
   - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:80 -m -w 0
-  - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.2:80
   - Runs: # Watches for 31 s, and fails if kube-proxy puts it back.
   - Runs: # Watches for another 31 s.
@@ -39,7 +37,6 @@ plan:
   steps:
   - [netdiag-ipvs-unused, -t, '10.9.0.1:6379', '10.0.2.2:80']
   - [ipvsadm, -e, -t, '10.9.0.1:6379', -r, '10.0.2.2:80', -m, -w, '0']
-  - [netdiag-ipvs-unused, -t, '10.9.0.1:6379', '10.0.2.2:80']
   - [ipvsadm, -d, -t, '10.9.0.1:6379', -r, '10.0.2.2:80']
   - [sh, -c, "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  if ipvsadm -Ln \"$1\" \"$2\" | awk -v\
       \ server=\"$3\" '$1 == \"->\" && $2 == server && $4 > 0 { up = 1 } END { exit !up }'; then\n    echo \"the program\
