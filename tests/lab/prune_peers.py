@@ -63,6 +63,8 @@ def connect(protocol, address, port, behavior):
         client.settimeout(1)
         if behavior == "reset":
             client.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        if protocol == "sctp":  # NAT breaks an association with several addresses
+            client.bind(("10.61.0.2", 0))
         client.connect_ex((address, port))
         exchange(client)
         while behavior == "steady":

@@ -71,7 +71,8 @@ function add_served(age, count) {
 BEGIN {
   protocol = kind == "-t" ? "TCP" : kind == "-u" ? "UDP" : "SCTP"
   # The kernel's fixed timeouts give an entry's age. A state without one counts as just seen.
-  count = split("SYN_RECV 60 CLOSE 10 TIME_WAIT 120 CLOSE_WAIT 60 LAST_ACK 30 INIT1 4 INIT 61 REJECTED 4 CLOSED 4", word)
+  count = split("SYN_RECV 60 CLOSE 10 TIME_WAIT 120 CLOSE_WAIT 60 LAST_ACK 30 " \
+    "INIT1 4 INIT 61 REJECTED 4 CLOSED 61", word)
   for (k = 1; k < count; k += 2) timeout[word[k]] = word[k + 1]
 }
 
