@@ -98,7 +98,7 @@ findings:
           pid: "{top[0].pid}"
           start_time: "{top[0].start_time}"
           kill_after: 30  # a container's PID 1 ignores SIGTERM unless it has a handler
-        say: This frees the memory immediately.
+        say: "This frees the memory held by {top[0].process}[{top[0].pid}] in {top[0].netns_label}."
       - action: sysctl.set
         when: cap >= l.tcp_max + l.tcp_max / 8
         with:

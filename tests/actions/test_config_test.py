@@ -98,4 +98,4 @@ def test_plan_explains_why_the_config_test_is_skipped(host: Host, edit: str, rea
     host.run(edit)
     plan = plan_restart(host)
     assert plan.steps == (("service", "shop", "restart"),)
-    assert reason in plan.impact
+    assert (reason in plan.does, "not tested first" in plan.impact) == (True, True)

@@ -7,17 +7,29 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
+from rich.console import RenderableType
 
 from bot.adapters.store import Store
 from bot.app import SystemClock
 from bot.cli import terminal
+from bot.cli.views.change import render_details, render_plan
+from bot.cli.views.report import proposal_lines
 from bot.core.audit import AuditEvent
 from bot.core.change import approval
 from bot.core.report.report import Risk
 from bot.core.timestamps import format_timestamp
+from bot.engine.change.propose import proposal_of_record
 from tests import phrases
 from tests.cli.conftest import Netdiag
-from tests.fakes.approval import ALICE, HOST, build_change, make_conditions, make_pending_record, make_slack_account
+from tests.fakes.approval import (
+    ALICE,
+    HOST,
+    build_change,
+    make_conditions,
+    make_pending_record,
+    make_plan,
+    make_slack_account,
+)
 
 CHANGE_ID = "c0ffee01"
 TTL = timedelta(minutes=15)
@@ -140,3 +152,21 @@ def test_settle_names_a_missing_or_invalid_option(netdiag: Netdiag, words: tuple
     result = netdiag("changes", "settle", CHANGE_ID, *words)
     assert result.exit_code == 2
     assert expected in result.output
+
+
+def test_a_script_is_shown_as_its_readable_equivalent_and_in_full_only_in_the_details() -> None:
+    fields = {
+        "steps": (("sh", "-c", "ended() { :; }; kill -TERM $1", "sh", "812"),),
+        "readable": (("kill -TERM 812",),),
+    }
+    record = make_pending_record(build_change(plan=make_plan().model_copy(update=fields)))
+
+    def render(*parts: RenderableType) -> tuple[bool, bool]:
+        console = terminal.stdout()
+        with console.capture() as capture:
+            console.print(*parts)
+        return "kill -TERM 812" in capture.get(), "ended()" in capture.get()
+
+    assert render(*proposal_lines(proposal_of_record(record))) == (True, False)
+    assert render(render_plan(record, None)) == (True, False)
+    assert render(render_details(record, None)) == (True, True)

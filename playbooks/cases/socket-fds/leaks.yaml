@@ -9,7 +9,7 @@ expect:
       evidence: {close_wait: 150, sockets: 151, established: 0, processes_alike: 1, unit: api}
       summary: "api[8] in host has 150 of its 151 sockets in CLOSE_WAIT"
       offers:
-        - {action: service.restart, with: {unit: api}, say: drops all connections held by api. It does not fix the leak}
+        - {action: service.restart, with: {unit: api}, say: frees the leaked sockets}
     - id: tcp-socket-leak
       severity: warning
       scope: {process: crawler}

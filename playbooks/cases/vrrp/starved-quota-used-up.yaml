@@ -19,7 +19,7 @@ expect:
     - id: vrrp-starved
       evidence: {throttled: [3], policy: [other], waited_since_start_seconds: [7.9], keepalived_pid: 25}
       cause: "Its cgroup was throttled"
-      offers: [{action: process.realtime, with: {pid: 25, start_time: 1400}, say: lasts until keepalived restarts}]
+      offers: [{action: process.realtime, with: {pid: 25, start_time: 1400}, say: CPU quota}]
     - id: vrrp-flapping
       explained_by: vrrp-starved
       evidence: {cause: stall}

@@ -5,6 +5,7 @@ import os
 import signal
 import subprocess
 import sys
+import time
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -224,8 +225,6 @@ def test_failed_irreversible_change_is_reported_as_unrestored(host: FileHost) ->
     ],
 )
 def test_excessive_clock_skew_is_refused(host: FileHost, off: int, code: str | None) -> None:
-    import time
-
     change = host.change()
     response = host.apply(change, now=int(time.time()) + off)
     if code is None:
@@ -239,8 +238,6 @@ def test_excessive_clock_skew_is_refused(host: FileHost, off: int, code: str | N
 
 def test_a_program_that_waited_past_its_deadline_is_refused(host: FileHost) -> None:
     """The program waited too long for the lock, so it must check the clock after the wait."""
-    import time
-
     change = host.change()
     program = host.program(change, now=int(time.time()) - START_WINDOW_SECONDS + 1).replace("SKEW=30", "SKEW=600")
     with Path(host.layout.lock).open("w") as lock:
@@ -497,3 +494,9 @@ def test_host_output_cannot_forge_an_answer(host: FileHost) -> None:
 
 def test_a_simple_change_can_be_sent_at_5_kb_per_second_in_half_of_its_deadline(host: FileHost) -> None:
     assert len(host.program(host.change())) / 5_000 < START_WINDOW_SECONDS / 2
+
+
+def test_a_late_start_is_not_blamed_on_the_clock_alone(host: FileHost) -> None:
+    response = host.apply(host.change(), now=int(time.time()) - MAX_SKEW_SECONDS - 7)
+    assert isinstance(response, RefusedOnHost)
+    assert "the host is overloaded, or its clock is ahead" in response.reason

@@ -203,9 +203,7 @@ def read_card_and_plan(record: ChangeRecord, fleet: Fleet) -> list[str]:
     with console.capture() as capture:
         console.print(render_plan(record, None), width=300)
     return [
-        read_message(build_change_card(record, "token", fleet.first.clock.now())).translate(
-            str.maketrans("", "", "`*")
-        ),
+        read_message(build_change_card(record, "token", fleet.first.clock.now())).replace("`", "").replace(": *", ": "),
         capture.get(),
     ]
 
