@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
+from bot.core.sysctl_key import find_interface, swap_separators
 from bot.probes.sysctl_boot import MODULE_BY_KEY_PREFIX, Assignment, SysctlBootFacts, SysctlFile
 
 
@@ -34,14 +35,19 @@ def find_reload_source(boot: SysctlBootFacts, key: str) -> Source | None:
 
 def find_late_module(boot: SysctlBootFacts, key: str) -> str:
     """The module that creates the key, if it is not loaded in time for sysctl.d. Otherwise ""."""
-    return next(
-        (name for prefix, name in MODULE_BY_KEY_PREFIX.items() if key.startswith(prefix) and name in boot.late_modules),
-        "",
-    )
+    return next((module for module in _list_possible_modules(key) if module in boot.late_modules), "")
+
+
+def _list_possible_modules(key: str) -> list[str]:
+    """A module usually names its directory: net.sctp belongs to sctp, and net.rds.tcp to rds_tcp."""
+    if modules := [module for prefix, module in MODULE_BY_KEY_PREFIX.items() if key.startswith(prefix)]:
+        return modules
+    directories = key.split(".")[1 : 2 if find_interface(key) else -1]
+    return ["_".join(directories[:depth]) for depth in range(len(directories), 0, -1)]
 
 
 def add_drop_in(boot: SysctlBootFacts, path: str, key: str, value: str) -> SysctlBootFacts:
-    assignment = Assignment(line=1, key=key.replace(".", "/"), value=value)
+    assignment = Assignment(line=1, key=swap_separators(key), value=value)
     new_file = SysctlFile(path=path, target=path, assignments=[assignment], lines=1)
     files = {file.path.rpartition("/")[2]: file for file in (*boot.drop_ins, new_file)}
     return boot.model_copy(update={"drop_ins": [files[name] for name in sorted(files)]})
@@ -49,7 +55,7 @@ def add_drop_in(boot: SysctlBootFacts, path: str, key: str, value: str) -> Sysct
 
 def _find_last_assignment(files: Sequence[SysctlFile | None], key: str) -> Source | None:
     """The last line that names the key wins. A glob counts only if no line names it (sysctl.d(5))."""
-    path = key.replace(".", "/")
+    path = swap_separators(key)
     matches = []
     for file in filter(None, files):
         matches += [(file, assignment) for assignment in file.assignments if _matches(path, assignment.key)]

@@ -8,12 +8,14 @@ from bot.actions._common import require_facts
 from bot.actions._sysctl_boot import add_drop_in, find_boot_source, find_late_module, find_reload_source
 from bot.core.change.action import Refused
 from bot.core.change.change import Argv, HostCheck
+from bot.core.sysctl_key import find_interface, swap_separators
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.sysctl_boot import SysctlBootFacts
 
 DROP_IN_PATH = "/etc/sysctl.d/zz-netdiag-{}.conf"
-"""The name sorts after every numbered file, including 99-sysctl.conf, the usual symlink to /etc/sysctl.conf."""
+"""The name sorts after every numbered file, including 99-sysctl.conf, the usual symlink to /etc/sysctl.conf.
+The slash in the key of a VLAN becomes "@"."""
 
 WRITE_FILE = """[ -e "$1" ] || printf '%s\\n' "$2" >"$1"; [ "$(cat "$1")" = "$2" ]"""
 """sh: writes line $2 to file $1. Fails if somebody else has written the file meanwhile."""
@@ -50,6 +52,8 @@ class DropIn:
     check_after: HostCheck
     is_new: bool
     caveat: str
+    keep: str
+    """Why a reboot may reset the value in spite of the file."""
     readable_write: str = ""
     readable_restore: str = ""
 
@@ -58,7 +62,7 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
     boot = require_facts(snapshot, "sysctl_boot", SysctlBootFacts)
     if isinstance(boot, Refused):
         return boot
-    path = DROP_IN_PATH.format(key)
+    path = DROP_IN_PATH.format(key.replace("/", "@"))
     line = f"{key} = {value}"
     if obstacle := _find_obstacle(boot, path, key, value):
         return Refused(f"{key} cannot be made persistent: {obstacle}")
@@ -84,10 +88,19 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
         check_before=check,
         check_after=check.model_copy(update={"expect": line}),
         is_new=not old_line,
+        keep=_describe_late_interface(boot, key),
         readable_write=f"echo {shlex.quote(line)} > {path}",
         readable_restore=f"echo {shlex.quote(old_line)} > {path}" if old_line else f"rm {path}",
         caveat="; ".join(filter(None, (caveat, _describe_kube_proxy_override(key, snapshot)))),
     )
+
+
+def _describe_late_interface(boot: SysctlBootFacts, key: str) -> str:
+    """systemd applies an interface's keys again when it appears. Other init systems apply them only once."""
+    interface = find_interface(key)
+    if boot.systemd or interface in ("", "all", "default", "lo"):
+        return ""
+    return f"A reboot still resets it if {interface} is created after sysctl.d is applied."
 
 
 def _describe_kube_proxy_override(key: str, snapshot: Snapshot) -> str:
@@ -107,7 +120,7 @@ def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> st
     netdiag_file = next((file for file in boot.drop_ins if file.path == path), None)
     if netdiag_file:
         assigned_keys = [assignment.key for assignment in netdiag_file.assignments if assignment.value]
-        if netdiag_file.lines != 1 or assigned_keys != [key.replace(".", "/")]:
+        if netdiag_file.lines != 1 or assigned_keys != [swap_separators(key)]:
             return f"{path} has been edited. Set the value there, or remove the file"
     if module := find_late_module(boot, key):
         return f"it does not exist at boot until {module} is loaded. Add {module} to /etc/modules-load.d first"

@@ -4,6 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
+from bot.core.sysctl_key import find_interface
+
 MEMORY_LIMIT_KEYS = ("net.ipv4.tcp_mem", "net.ipv4.udp_mem")
 BUFFER_SIZE_KEYS = ("net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem")
 PORT_RANGE_KEY = "net.ipv4.ip_local_port_range"
@@ -279,7 +281,7 @@ def describe_choice(key: str, template: str) -> str:
 
 def interface_of_key(key: str) -> str:
     """The interface in net.ipv4.conf.NAME.…, or ""."""
-    name = key.split(".")[3] if fnmatchcase(key, "net.ipv[46].conf.*.*") else ""
+    name = find_interface(key) if fnmatchcase(key, "net.ipv[46].conf.*.*") else ""
     return _PSEUDO_INTERFACE_LABELS.get(name, name)
 
 

@@ -8,6 +8,7 @@ from bot.actions._sysctl_text import BUFFER_SIZE_KEYS, MEMORY_LIMIT_KEYS, PORT_R
 from bot.actions._sysctl_values import explain_forbidden_change, explain_unsafe_value, has_safe_range, parse_numbers
 from bot.core.change.host_program import collapse_blanks
 from bot.core.playbook.lint_spelling import find_setting
+from bot.core.sysctl_key import normalize_key
 from bot.probes.sysctl_keys import ALLOWED_KEY_PATTERN, is_secret
 
 _VALUE_FORMATS: Mapping[str, tuple[int, str]] = {
@@ -25,8 +26,9 @@ def validate_setting(params: Mapping[str, Any]) -> Mapping[str, str]:
     value = params.get("value")
     if not isinstance(key, str):
         return {}
+    key = normalize_key(key)
     if not has_safe_range(key):
-        suggestion = find_setting(key) or key
+        suggestion = normalize_key(find_setting(key) or key)
         if suggestion != key:
             return {"key": f'no setting "{key}"; did you mean "{suggestion}"?'}
         if not ALLOWED_KEY_PATTERN.fullmatch(key) or is_secret(key):

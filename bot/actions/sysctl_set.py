@@ -7,7 +7,7 @@ from fnmatch import fnmatchcase
 from functools import partial
 from typing import Any
 
-from pydantic import Field
+from pydantic import Field, field_validator
 
 from bot.actions._common import (
     NamespaceParams,
@@ -17,6 +17,7 @@ from bot.actions._common import (
     require_facts,
     require_facts_of_namespace,
 )
+from bot.actions._sysctl_namespaces import build_values_probe, describe_other_values, list_values
 from bot.actions._sysctl_persist import (
     DROP_IN_PATH,
     IN_HOST_NETNS,
@@ -45,6 +46,7 @@ from bot.core.change.command import SECRET_SYSCTL_PATTERN, Command, write_script
 from bot.core.change.guide import Guide, Target
 from bot.core.change.host_program import collapse_blanks
 from bot.core.errors import RequestError, suggest_name
+from bot.core.sysctl_key import find_interface, normalize_key
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.forwarding import ForwardingFacts
@@ -68,12 +70,17 @@ class SysctlSet(NamespaceParams):
 
     key: str = Field(max_length=200)
     """The key in dotted form: "net.core.somaxconn". A key without a safe range is high risk, and the policy must list
-    it in `other_sysctls`."""
+    it in `other_sysctls`. A VLAN interface is spelled `eth1.100` or `eth1/100`."""
     value: str = Field(max_length=200)
     """A number or word, or several separated by single spaces."""
     persist: bool = False
     """Also write a file to /etc/sysctl.d, once the change is confirmed, so that the value survives a reboot. Only for
     the host's own namespace. Refused if another file would override it."""
+
+    @field_validator("key")
+    @classmethod
+    def _normalize_key(cls, key: str) -> str:
+        return normalize_key(key)
 
 
 TAKES_EFFECT_LATER: tuple[tuple[str, str], ...] = (
@@ -179,7 +186,9 @@ def _explain_ineffective_change(
     old, value = old_and_new
     if old == value and (not params.persist or (namespace.host and is_set_at_boot(params.key, value, snapshot))):
         boot_note = ", and is set at boot" if params.persist else ""
-        return f"nothing to do: {params.key} is already {value} {describe_namespace(namespace.label)}{boot_note}"
+        reason = f"nothing to do: {params.key} is already {value} {describe_namespace(namespace.label)}{boot_note}"
+        other_values = describe_other_values(snapshot, params.key, old, value) if namespace.host else ""
+        return f"{reason}, but {other_values}" if other_values else reason
     if params.persist and not namespace.host:
         return (
             f"{params.key} cannot be made persistent in {namespace.label}: its values are lost with the namespace; "
@@ -214,7 +223,7 @@ def _read_other_key(key: str, namespace: Namespace, snapshot: Snapshot) -> str |
 
 
 def _read_known_key(key: str, namespace: Namespace, values: SysctlFacts, snapshot: Snapshot) -> str | Refused:
-    old = _find_current_value(values, snapshot, namespace.id, key)
+    old = _find_current_value(snapshot, namespace.id, key)
     if old is None:
         return Refused(
             f"{key} was not read {describe_namespace(namespace.label)}: the network namespace does not have it, or"
@@ -234,19 +243,19 @@ def _list_readable_writes(nsenter: Argv, key: str, value: str) -> tuple[tuple[st
     return () if value else ((" ".join((*nsenter, f"sysctl -w {key}=''")),),)
 
 
-def _find_current_value(values: SysctlFacts, snapshot: Snapshot, netns: str, key: str) -> str | None:
+def _find_current_value(snapshot: Snapshot, netns: str, key: str) -> str | None:
     """The current value, from whichever probe read it."""
-    known_value = values.namespaces.get(netns, {}).get(key)
+    known_value = list_values(snapshot, key).get(netns)
     if known_value is not None:
         return known_value
     config = snapshot.facts("net_config_full")
     parts = config.namespaces.get(netns, {}) if isinstance(config, NetConfigFacts) else {}
     if value := (parts.get("sysctl", {}) | parts.get("tuning", {})).get(key):
         return value
-    if match := RP_FILTER_KEY.fullmatch(key):
-        return _read_rp_filter(snapshot, netns, interface=match[1])
-    if match := FORWARDING_KEY.fullmatch(key):
-        return _read_forwarding(snapshot, netns, interface=match[1])
+    if RP_FILTER_KEY.fullmatch(key):
+        return _read_rp_filter(snapshot, netns, find_interface(key))
+    if FORWARDING_KEY.fullmatch(key):
+        return _read_forwarding(snapshot, netns, find_interface(key) or None)
     return None
 
 
@@ -291,6 +300,7 @@ def _build_plan(
     )
     namespace_phrase = describe_namespace(namespace.label, namespace.id)
     risk, impact = describe_effect(key, old, value, sockstat)
+    other_values = describe_other_values(snapshot, key, old, value) if namespace.host else ""
     verb, done_title, effect = _describe_change(key, old, value, sockstat, owner)
     undo = _describe_undo(key, (value, old), namespace_phrase, sockstat, owner)
     runtime_plan = Plan(
@@ -303,7 +313,7 @@ def _build_plan(
         title=f"{verb} {done_title}",
         done=done_title,
         does=effect,
-        impact=impact,
+        impact=f"{impact}. Only the host changes: {other_values}" if other_values else impact,
         not_fixed="; ".join(_list_caveats(key, old, value)),
         undo=undo.model_copy(update={"readable": _list_readable_writes(nsenter, key, old)}),
         other_sysctl="" if has_safe_range(key) else key,
@@ -329,6 +339,7 @@ def _add_drop_in(runtime_plan: Plan, drop_in: DropIn) -> Plan:
             "inverse": (*runtime_plan.inverse, drop_in.restore),
             "lasting": (drop_in.write,),
             "lasts": (drop_in.check_after,),
+            "keep": drop_in.keep,
             "readable": (*runtime_plan.readable, (drop_in.readable_write,)),
             "summary": f"{runtime_plan.summary}, also after a reboot ({drop_in.path})",
             "not_fixed": "; ".join(filter(None, (runtime_plan.not_fixed, drop_in.caveat))),
@@ -357,6 +368,7 @@ def _persist_only(runtime_plan: Plan, drop_in: DropIn, key: str, value: str) -> 
         does="The current value survives a reboot.",
         impact="nothing changes until the next reboot",
         not_fixed=drop_in.caveat,
+        keep=drop_in.keep,
         undo=Undo(
             summary=f"{drop_in.path} is {'removed' if drop_in.is_new else 'restored'}",
             title=f"stop persisting {setting}",
@@ -410,37 +422,41 @@ def evaluate_undo(params: SysctlSet, applied_plan: Plan) -> Refused | None:
 
 
 _PLACEHOLDER_PATTERNS = dict.fromkeys(("value", "old"), "[A-Za-z0-9_+.,:-]+( [A-Za-z0-9_+.,:-]+)*")
+_NAME = "[A-Za-z0-9_-]+"
 # Given a directory, sysctl prints every key below it, so the directories that contain a secret are rejected too.
-_NET_KEY = f"net([.][A-Za-z0-9_-]+)+!{SECRET_SYSCTL_PATTERN}|^net[.](core|ipv4|ipv6([.]conf([.][^.]+)?)?)$"
-_DROP_IN_TEMPLATE = DROP_IN_PATH.format("<key>")
+_NET_KEY = f"net([.]{_NAME})+!{SECRET_SYSCTL_PATTERN}|^net[.](core|ipv4|ipv6([.]conf([.][^.]+)?)?)$"
+_VLAN_KEY = f"net[.][a-z0-9]+[.](conf|neigh)[.]{_NAME}(/{_NAME})+[.]{_NAME}!{SECRET_SYSCTL_PATTERN}"
 _READ_VALUE = "sysctl -n <key>"
-_READ_FILE = write_script_call(READ_FILE, _DROP_IN_TEMPLATE)
 _LINE = "<key> = <value>"
 
 
-def _declare_commands(key_type: str) -> tuple[Command, ...]:
-    declare = partial(Command, target="<key>", types={**_PLACEHOLDER_PATTERNS, "key": key_type})
+def _declare_commands(key_type: str, file_name: str = "<key>") -> tuple[Command, ...]:
+    types = {**_PLACEHOLDER_PATTERNS, "key": key_type, "file": key_type.replace("/", "@")}
+    declare = partial(Command, target="<key>", types=types)
+    drop_in = DROP_IN_PATH.format(file_name)
+    read_file = write_script_call(READ_FILE, drop_in)
     return (
         declare("read", _READ_VALUE, netns=True),
-        declare("read", _READ_FILE),
+        declare("read", read_file, target="<key>" if file_name == "<key>" else ""),
         declare("change", "sysctl -w <key>=<value>", values="<value>", proof=(_READ_VALUE, "<value>"), netns=True),
-        declare("change", write_script_call(WRITE_FILE, f"{_DROP_IN_TEMPLATE} '{_LINE}'"), values="<value>"),
+        declare("change", write_script_call(WRITE_FILE, f"{drop_in} '{_LINE}'"), values="<value>"),
         declare(
             "change",
-            write_script_call(REPLACE_FILE, f"{_DROP_IN_TEMPLATE} '{_LINE}' '<key> = <old>'"),
+            write_script_call(REPLACE_FILE, f"{drop_in} '{_LINE}' '<key> = <old>'"),
             values="<value>",
-            proof=(_READ_FILE, _LINE),
+            proof=(read_file, _LINE),
         ),
-        declare("undo", write_script_call(REMOVE_FILE, f"{_DROP_IN_TEMPLATE} '{_LINE}'"), proof=(_READ_FILE, "absent")),
+        declare("undo", write_script_call(REMOVE_FILE, f"{drop_in} '{_LINE}'"), proof=(read_file, "absent")),
         declare("undo", write_script_call(CLEAR_VALUE, "<key>"), proof=(_READ_VALUE, ""), netns=True),
     )
 
 
-# fs.file-max has commands of its own, because a wider type would change the IDs that installed gates know.
+# fs.file-max and VLANs have commands of their own, because a wider type would change the IDs that installed gates know.
 COMMANDS = (
     Command("read", shlex.join(IN_HOST_NETNS.argv)),
     *_declare_commands(_NET_KEY),
     *_declare_commands("fs[.]file-max"),
+    *_declare_commands(_VLAN_KEY, file_name="<file>"),
 )
 ACTION = Action(
     name="sysctl.set",
@@ -461,6 +477,7 @@ ACTION = Action(
         known_values={"key": {key: limits for key in KEYS if (limits := describe_limits(key))}},
         expand_shorthand=parse_raw_params,
         list_targets=list_settings,
+        reads_request=build_values_probe,
     ),
     commands=COMMANDS,
     reads_target=build_other_keys_probe,

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from bot.core.sysctl_key import swap_separators
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
@@ -10,8 +11,16 @@ from bot.probes._text import require_tools
 
 DIRECTORIES = ("/etc/sysctl.d", "/run/sysctl.d", "/usr/local/lib/sysctl.d", "/usr/lib/sysctl.d", "/lib/sysctl.d")
 """In order of precedence: a file masks the files of the same name in later directories."""
-MODULE_BY_KEY_PREFIX = {"net.netfilter.": "nf_conntrack", "net.ipv4.vs.": "ip_vs"}
-"""The kernel modules that create the keys with these prefixes."""
+MODULE_BY_KEY_PREFIX = {
+    "net.bridge.": "br_netfilter",
+    "net.ipv4.vs.lblc_": "ip_vs_lblc",
+    "net.ipv4.vs.lblcr_": "ip_vs_lblcr",
+    "net.ipv4.vs.": "ip_vs",
+    "net.llc.": "llc2",
+    "net.mpls.": "mpls_router",
+    "net.netfilter.": "nf_conntrack",
+}
+"""The kernel modules that are not named after the directory of their keys."""
 
 
 class Assignment(Facts):
@@ -52,21 +61,19 @@ class SysctlBootFacts(Facts):
     writable: bool
     """Whether a file can be created in /etc/sysctl.d."""
     late_modules: list[str]
-    """Which of nf_conntrack and ip_vs are modules that modules-load.d does not list, so their keys are missing at
-    boot."""
+    """The loaded modules that modules-load.d does not load, not even as a dependency. Their keys are missing when
+    sysctl.d is applied."""
 
 
-SCRIPT = require_tools("grep", "readlink") + read_script(
+SCRIPT = require_tools("awk", "grep", "readlink") + read_script(
     __name__,
     "sysctl_boot.read_files.sh",
     DIRECTORIES=" ".join(DIRECTORIES),
-    MODULES=" ".join(MODULE_BY_KEY_PREFIX.values()),
 )
 
 _FILE = re.compile(
     r"^(drop-in|conf|ufw) (.+)\n(?:target (.*)\n)?(?:lines (\d{1,9})\n)?((?:\d{1,9}:.*\n)*)", re.MULTILINE
 )
-_SWAP_SEPARATORS = str.maketrans("./", "/.")
 
 
 def _parse_assignment(row: str) -> Assignment | None:
@@ -76,7 +83,7 @@ def _parse_assignment(row: str) -> Assignment | None:
         return None
     key = name.removeprefix("-").strip()
     # If the first separator is a dot, a slash stands for a dot in a name: net.ipv4.conf.eth0/100.rp_filter.
-    path = key.translate(_SWAP_SEPARATORS) if re.match(r"[^/]*\.", key) else key
+    path = swap_separators(key) if re.match(r"[^/]*\.", key) else key
     return Assignment(
         line=int(number),
         key=sanitize_text("/".join(filter(None, path.split("/")))),
@@ -109,8 +116,28 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> SysctlBootF
         sysctl_conf=file_by_role.get("conf"),
         ufw=file_by_role.get("ufw"),
         writable="writable" in flags,
-        late_modules=[module for module in MODULE_BY_KEY_PREFIX.values() if f"late {module}" in flags],
+        late_modules=_find_late_modules(flags),
     )
+
+
+def _find_late_modules(lines: Sequence[str]) -> list[str]:
+    """From the lines `module NAME`, `uses USER NAME` and `listed NAME`. Older recordings have `late NAME`."""
+    modules = set()
+    early_modules = []
+    dependencies: dict[str, list[str]] = {}
+    for line in lines:
+        match line.replace("-", "_").split():
+            case ["module" | "late", name]:
+                modules.add(sanitize_text(name, 64))
+            case ["uses", user, name]:
+                dependencies.setdefault(user, []).append(name)
+            case ["listed", name]:
+                early_modules.append(name)
+    while early_modules:
+        name = early_modules.pop()
+        modules.discard(name)
+        early_modules += dependencies.pop(name, ())
+    return sorted(modules)
 
 
 PROBE = Probe(

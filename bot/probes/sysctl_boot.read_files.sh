@@ -28,9 +28,20 @@ if grep -sqiE "^ENABLED=[\"']?yes" /etc/ufw/ufw.conf; then
   file=${file#[\"\']}
   print_file ufw "${file%%[\"\' ]*}"
 fi
-for module in $MODULES; do
-  [ ! -e "/sys/module/$module/initstate" ] || grep -sqE "^[[:space:]]*$module(_ipv4)?([[:space:]]|\$)" /etc/modules \
-    /etc/modules-load.d/*.conf /usr/lib/modules-load.d/*.conf || echo "late $module"
+# A module that is built into the kernel has no initstate.
+for file in /sys/module/*/initstate; do
+  [ -e "$file" ] || continue
+  directory=${file%/*}
+  echo "module ${directory##*/}"
+  for user in "$directory"/holders/*; do [ ! -e "$user" ] || echo "uses ${user##*/} ${directory##*/}"; done
+done
+# A file masks those of the same name in later directories.
+seen=/
+for file in /etc/modules /etc/modules-load.d/*.conf /run/modules-load.d/*.conf /usr/local/lib/modules-load.d/*.conf \
+  /usr/lib/modules-load.d/*.conf /lib/modules-load.d/*.conf; do
+  case $seen in */"${file##*/}"/*) continue ;; esac
+  [ ! -e "$file" ] || seen=$seen${file##*/}/
+  [ ! -f "$file" ] || awk '$1 ~ /^[A-Za-z0-9_-]+$/ { print "listed", $1 }' "$file"
 done
 [ ! -d /run/systemd/system ] || echo systemd
 [ ! -w /etc/sysctl.d ] || echo writable

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Sequence
 
 from bot.core.change.command import SECRET_SYSCTL_PATTERN
+from bot.core.sysctl_key import swap_separators
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, Probe, Reading, Scope
 from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
@@ -14,7 +15,10 @@ from bot.probes._text import require_evidence, require_tools, split_by_namespace
 from bot.probes.sysctl_net import EXPECTED_FORMAT, SYSCTL_ROOT, parse_setting
 
 FILE_MAX = "fs.file-max"
-ALLOWED_KEY_PATTERN = re.compile(rf"net(\.[A-Za-z0-9_-]{{1,64}}){{2,8}}|{re.escape(FILE_MAX)}")
+_NAME = "[A-Za-z0-9_-]{1,64}"
+ALLOWED_KEY_PATTERN = re.compile(
+    rf"net(\.{_NAME}){{2,8}}|net\.[a-z0-9]+\.(conf|neigh)\.{_NAME}(/{_NAME})+\.{_NAME}|{re.escape(FILE_MAX)}"
+)
 """The keys that netdiag may read and set, unless they are secret."""
 
 
@@ -32,7 +36,7 @@ def is_secret(key: str) -> bool:
 def build_sysctl_probe(keys: Iterable[str], namespaces: Iterable[str]) -> Probe[SysctlKeysFacts]:
     """Return a probe that reads these keys in the host's namespace, and in the namespaces with these ids."""
     paths = (
-        SYSCTL_ROOT + key.replace(".", "/") for key in keys if ALLOWED_KEY_PATTERN.fullmatch(key) and not is_secret(key)
+        SYSCTL_ROOT + swap_separators(key) for key in keys if ALLOWED_KEY_PATTERN.fullmatch(key) and not is_secret(key)
     )
     ids = (netns for netns in namespaces if netns.isascii() and netns.isdecimal())
     return with_parameters(PROBE, sysctl_paths=" ".join(dict.fromkeys(paths)), sysctl_namespaces=" ".join(ids))

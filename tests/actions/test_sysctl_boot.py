@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from bot.actions._sysctl_persist import plan_drop_in
 from bot.actions.sysctl_set import ACTION, SysctlSet
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
@@ -151,6 +152,50 @@ def test_a_conntrack_key_is_persistent_only_if_the_module_is_loaded_first(tmp_pa
     assert isinstance(
         plan_sysctl_set(tmp_path, {"/etc/modules-load.d/a.conf": "nf_conntrack\n"}, "dash", **params), Plan
     )
+
+
+def loaded(*modules: str) -> Files:
+    return {f"/sys/module/{module}/initstate": "live" for module in modules}
+
+
+def listed(module: str, directory: str = "/etc") -> Files:
+    return {f"{directory}/modules-load.d/a.conf": f"# comment\n{module}\n"}
+
+
+BRIDGE_KEY = "net.bridge.bridge-nf-call-iptables"
+IP_VS_RR = {**loaded("ip_vs", "ip_vs_rr"), "/sys/module/ip_vs/holders/ip_vs_rr": Path("../../ip_vs_rr")}
+LATE_MODULE_CASES: Mapping[str, tuple[str, Files, str]] = {
+    "br_netfilter": (BRIDGE_KEY, loaded("bridge", "br_netfilter"), "br_netfilter"),
+    "only bridge is listed": (BRIDGE_KEY, {**loaded("bridge", "br_netfilter"), **listed("bridge")}, "br_netfilter"),
+    "listed with a dash": (BRIDGE_KEY, {**loaded("br_netfilter"), **listed("br-netfilter", "/usr/lib")}, ""),
+    "masked": (BRIDGE_KEY, {**loaded("br_netfilter"), **listed("br_netfilter", "/lib"), **listed("")}, "br_netfilter"),
+    "built in": (BRIDGE_KEY, {"/sys/module/br_netfilter/uevent": ""}, ""),
+    "named after its directory": ("net.sctp.rto_min", loaded("sctp"), "sctp"),
+    "unknown to netdiag": ("net.acme.retries", loaded("acme"), "acme"),
+    "named after a subdirectory": (
+        "net.rds.tcp.rds_tcp_sndbuf",
+        {**loaded("rds", "rds_tcp"), **listed("rds")},
+        "rds_tcp",
+    ),
+    "a key of an interface": ("net.ipv6.conf.eth1/100.accept_ra", loaded("ipv6"), "ipv6"),
+    "mpls": ("net.mpls.conf.eth0.input", loaded("mpls_router"), "mpls_router"),
+    "loaded as a dependency": ("net.ipv4.vs.conntrack", {**IP_VS_RR, **listed("ip_vs_rr")}, ""),
+    "its user is late too": ("net.ipv4.vs.conntrack", IP_VS_RR, "ip_vs"),
+    "other modules are late": (KEY, loaded("sctp", "br_netfilter"), ""),
+}
+
+
+@pytest.mark.parametrize(("key", "files", "module"), LATE_MODULE_CASES.values(), ids=LATE_MODULE_CASES.keys())
+def test_a_key_is_persistent_only_if_its_module_loads_at_boot(
+    tmp_path: Path, key: str, files: Files, module: str
+) -> None:
+    plan_sysctl_set(tmp_path, files)
+    boot = sysctl_boot.parse([Reading(run_probe(tmp_path, "dash"))], {})
+    drop_in_plan = plan_drop_in(key, "1", replace(make_snapshot({}), outcomes={"sysctl_boot": (boot,)}))
+    if module:
+        assert f"Add {module} to /etc/modules-load.d" in drop_in_plan.reason
+    else:
+        assert not isinstance(drop_in_plan, Refused)
 
 
 def test_a_second_persist_replaces_the_line_and_its_rollback_restores_it(tmp_path: Path) -> None:

@@ -17,7 +17,9 @@ from bot.core.change.approval import ChangeState, Declined, Effect
 from bot.core.change.change_request import DirectChangeRequest
 from bot.core.path.question import parse_question
 from bot.core.people import AccountStatus
+from bot.core.report.counts import CountedThing
 from bot.core.report.report import Finding, Status
+from bot.core.report.request import RunRequest
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.probes.ipvs.script import build_script
 from netdiag_demo import Fleet
@@ -422,6 +424,21 @@ entry && sysctl -qw net.ipv4.vs.expire_nodest_conn=1 && becomes '! entry'
 
 
 # --- directly requested changes -----------------------------------------------------------------------------------
+
+
+async def test_the_ipvs_table_agrees_with_ipvsadm_also_in_a_namespace_without_a_process(
+    ipvs_lab: Fleet, netdiag: LabSession
+) -> None:
+    saved_rows = [row.split() for row in (await ipvs_lab.sh("lb-1", "ipvsadm -Sn")).splitlines()]
+    expected = {("host", row[2], row[4]) for row in saved_rows if row[0] == "-a"} | {("spare", "10.9.0.1:80", "none")}
+    await ipvs_lab.sh("lb-1", "ip netns add spare && nsenter --net=/run/netns/spare ipvsadm -A -t 10.9.0.1:80 -s rr")
+    try:
+        report = await netdiag.app.operations.count(CountedThing.IPVS_TABLE, RunRequest(ALICE, "lb-1"), lambda _: None)
+    finally:
+        await ipvs_lab.sh("lb-1", "ip netns del spare")
+    (table,) = report.hosts
+    assert {(row["place"], row["service"].partition("/")[0], row["real_server"]) for row in table.rows} == expected
+    assert (table.unread, table.timeouts["spare"]) == ((), {"tcp": 900, "tcpfin": 120, "udp": 300})
 
 
 async def test_requested_sysctl_is_applied_to_two_hosts_and_rolled_back(ipvs_lab: Fleet, netdiag: LabSession) -> None:

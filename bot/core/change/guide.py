@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import Any
 
+from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
 
 
@@ -39,3 +40,5 @@ class Guide:
     """Completes the parameters from the host's facts: `nginx` becomes `nginx.service`."""
     list_targets: Callable[[Snapshot], Sequence[Target]] = lambda _snapshot: ()
     """Lists what can currently be changed on a host."""
+    reads_request: Callable[[Mapping[str, Any]], Probe[Any]] | None = None
+    """Returns a probe for what a user may have overlooked. It runs only for direct requests, never for a fix."""

@@ -175,7 +175,9 @@ def find_requirement(
 
 def check_other_sysctl(policy: Policy, key: str) -> PolicyDenial | None:
     """Deny a plan's `other_sysctl` unless the policy lists it. Rules were written for the keys with a safe range."""
-    if not key or any(fnmatchcase(key, pattern) for pattern in policy.other_sysctls):
+    if not key or any(
+        fnmatchcase(key.replace("/", "."), pattern.replace("/", ".")) for pattern in policy.other_sysctls
+    ):
         return None
     return PolicyDenial(f"netdiag has no safe range for {key}. To allow it, add it to `other_sysctls` in policy.yaml")
 

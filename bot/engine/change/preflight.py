@@ -40,8 +40,12 @@ async def add_planning_facts(context: ChangeContext, host: Host, offer: Offer, s
         snapshot = _add_visit(snapshot, probe_names, await context.observer.quick_visit(host, probe_names))
     # Each has its own visit, because an older gate refuses a whole visit for one parameter that it does not know.
     for probe in _list_target_probes(actions, offer):
-        snapshot = _add_visit(snapshot, [probe.name], await context.observer.run_probe(host, probe))
+        snapshot = await add_probe_facts(context, host, probe, snapshot)
     return snapshot
+
+
+async def add_probe_facts(context: ChangeContext, host: Host, probe: Probe[Any], snapshot: Snapshot) -> Snapshot:
+    return _add_visit(snapshot, [probe.name], await context.observer.run_probe(host, probe))
 
 
 def _list_target_probes(actions: Sequence[Action[Any]], offer: Offer) -> Iterator[Probe[Any]]:

@@ -30,6 +30,7 @@ from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
+from bot.engine.change.preflight import add_probe_facts
 from bot.engine.change.propose import NO_FINDING, ProposalRequest, propose_change
 from bot.engine.change.rollout import MAX_HOSTS, propose_rollout
 from bot.engine.diagnosis.run import IDENTITY_FAILURES
@@ -61,6 +62,8 @@ async def request_direct_change(
 
     async def build_request(host: Host) -> ProposalRequest:
         snapshot = await _read_host(context, host, action, playbooks, (account.actor, run))
+        if action.guide and action.guide.reads_request:
+            snapshot = await add_probe_facts(context, host, action.guide.reads_request(raw_params), snapshot)
         requested_offer = Offer(action=action.name, params=_complete_parameters(action, raw_params, snapshot))
         finding, offer = _find_symptom(playbooks, action, requested_offer, snapshot)
         if finding is not NO_FINDING:
