@@ -11,20 +11,26 @@ from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.sysctl_net import SysctlFacts
 
 MAX_NAMED = 2
+_HOST_WIDE_KEY = re.compile(r"net\.netfilter\.nf_conntrack_(max|buckets|expect_max)")
+"""Older kernels let every namespace write these, although there is only one value."""
 _TYPEABLE_NAME = re.compile(r"[\w./@-]{1,32}", re.ASCII)
 
 
 def build_values_probe(params: Mapping[str, Any]) -> Probe[SysctlListing]:
-    return build_probe([str(params["key"])])
+    """A key that applies to the whole host, such as rmem_max, may appear in a pod too, but is read-only there."""
+    return build_probe([str(params["key"])], only_writable=True)
 
 
 def list_values(snapshot: Snapshot, key: str) -> Mapping[str, str]:
     """The key's value by namespace id. Only a direct request reads every namespace."""
+    values = {netns: settings[key] for netns, settings in _list_troubled(snapshot).items() if key in settings}
+    return {**values, **_list_own_values(snapshot, key)}
+
+
+def _list_own_values(snapshot: Snapshot, key: str) -> Mapping[str, str]:
     listing = snapshot.facts("all_sysctls")
-    values = dict(_list_troubled(snapshot))
-    if isinstance(listing, SysctlListing):
-        values |= {netns: namespace.values for netns, namespace in listing.namespaces.items()}
-    return {netns: settings[key] for netns, settings in values.items() if key in settings}
+    namespaces = listing.namespaces if isinstance(listing, SysctlListing) else {}
+    return {netns: namespace.values[key] for netns, namespace in namespaces.items() if key in namespace.values}
 
 
 def _list_troubled(snapshot: Snapshot) -> Mapping[str, Mapping[str, str]]:
@@ -36,10 +42,12 @@ def _list_troubled(snapshot: Snapshot) -> Mapping[str, Mapping[str, str]]:
 def describe_other_values(snapshot: Snapshot, key: str, old: str, new: str) -> str:
     """For a direct request to change the host's value: the namespaces that the user may have meant, or ""."""
     facts = snapshot.facts("netns")
-    if "all_sysctls" not in snapshot.outcomes or not isinstance(facts, NetnsFacts):
+    if "all_sysctls" not in snapshot.outcomes or not isinstance(facts, NetnsFacts) or _HOST_WIDE_KEY.fullmatch(key):
         return ""
-    values = list_values(snapshot, key)
     troubled = _list_troubled(snapshot)
+    values = _list_own_values(snapshot, key)
+    if not values:  # an older gate
+        values = {netns: value for netns, value in list_values(snapshot, key).items() if value != old}
     namespaces = list(facts.namespaces.values())
     others = [
         namespace

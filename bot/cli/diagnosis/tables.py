@@ -117,5 +117,5 @@ def render_counts(report: CountsReport) -> Group:
     for row in rows:
         table.add_row(*row)
     gaps = [Text.assemble(("? ", "bold magenta"), line) for line in counts.list_gaps(report, max_rows)]
-    body = table if rows else Text(counts.summarize_counts(report))
-    return Group(body, *map(Text, counts.list_timeouts(report)), *gaps)
+    summary = Text(counts.summarize_counts(report), style="bold")
+    return Group(summary, *([table] if rows else []), *map(Text, counts.list_timeouts(report)), *gaps)

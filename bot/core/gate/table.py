@@ -41,6 +41,7 @@ PARAMETERS = {
     "capture_hops": f"({_IP_PATTERN}( |$))*",
     "sysctl_path": "(/proc/sys/net(/[A-Za-z0-9_-]+)+)?!(secret|_key)$",
     "sysctl_paths": "(/proc/sys/(net(/[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+)*)+|fs/file-max)( |$))*!secret|_key( |$)",
+    "sysctl_only_writable": "0|1",
     "sysctl_patterns": "([A-Za-z0-9_*-]+( |$))*",
     "sysctl_namespaces": "([0-9]+( |$))*",
     "ipvs_servers": f"((host|[0-9]+) (-t|-u|--sctp-service) {_ENDPOINT_PATTERN} {_ENDPOINT_PATTERN}( |$))*",

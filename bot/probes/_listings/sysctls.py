@@ -27,14 +27,14 @@ class SysctlListing(Listing):
     """By namespace id. The host's own comes first."""
 
 
-def build_probe(patterns: Iterable[str]) -> Probe[SysctlListing]:
+def build_probe(patterns: Iterable[str], *, only_writable: bool = False) -> Probe[SysctlListing]:
     """A probe that reads at least the keys that contain one of these globs.
 
     Only letters, digits and wildcards reach the host. A wildcard for each separator also covers both spellings of an
     interface with a dot.
     """
     globs = (re.sub(r"(?:\[.*\]|[^A-Za-z0-9_-])+", "*", f"*{pattern}*") for pattern in patterns)
-    return with_parameters(PROBE, sysctl_patterns=" ".join(globs))
+    return with_parameters(PROBE, sysctl_patterns=" ".join(globs), sysctl_only_writable=int(only_writable))
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SysctlListing:

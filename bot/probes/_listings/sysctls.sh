@@ -6,6 +6,7 @@ set -- -path ''
 for pattern in ${sysctl_patterns:-}; do set -- "$@" -o -path "$pattern"; done
 set +f
 set -- -type f \( "$@" \) ! -name '*secret' ! -name '*_key'
+[ "${sysctl_only_writable:-0}" = 0 ] || set -- "$@" -perm -200
 find_members
 prepare_unprivileged
 # Containers name their interfaces, so root does not list these directories.

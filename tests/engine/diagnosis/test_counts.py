@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from bot.cli.diagnosis.tables import render_counts
 from bot.core.errors import RequestError
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.core.report.counts import (
@@ -95,6 +96,7 @@ def test_queues_are_sorted_fullest_first(queues, cells: list[str], summary: str)
     counts = count_from_facts(CountedThing.QUEUES, all_queues=QueueListing(queues=rows, read=1))
     assert [row[-1] for row in tabulate_counts(counts, 9)[1]] == cells
     assert summarize_counts(counts) == f"node-3: {summary}"
+    assert render_counts(counts).renderables[0].plain == summarize_counts(counts)
     assert max(row["fill"] for row in counts.hosts[0].rows) <= 1
 
 

@@ -20,6 +20,7 @@ from bot.core.visit.shell import MAX_NETNS
 from bot.engine.diagnosis.counts import TABLE_SPECS, CountReader, count_host
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.ports.hosts import ProgramOutput
+from bot.probes._listings import sysctls
 from tests.engine.diagnosis import generated_host
 from tests.fakes.gate import GateHost, frame
 
@@ -184,3 +185,13 @@ async def test_sysctl_searches_every_key_in_every_namespace(tmp_path: Path, tool
         usual, changed = (await host.count(CountedThing.SYSCTL, "tcp_retries2")).rows
     assert re.fullmatch(r"host, .* and 2 more", usual["place"])
     assert (changed["value"], changed["place"]) == ("3", "empty")
+
+
+async def test_read_only_keys_can_be_left_out() -> None:
+    host = Host(name="web-1", address="127.0.0.1")
+    probe = sysctls.build_probe(["congestion_control"], only_writable=True)
+    with generate_host(106, containers=0) as shell:
+        visit = await Observer(shell, SystemClock(), probes.catalog()).run_probe(host, probe)
+    keys = {key for namespace in visit.facts(probe.name).namespaces.values() for key in namespace.values}
+    assert "net.ipv4.tcp_congestion_control" in keys
+    assert "net.ipv4.tcp_available_congestion_control" not in keys
