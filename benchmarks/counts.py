@@ -15,7 +15,7 @@ from benchmarks._namespace import NamespaceProcess, missing_requirement, run_in_
 
 TITLE = "`sockets` and `queues` in Slack, compared with ssh and ss"
 SIZES = (HostSize(300, 20_000, 0), HostSize(300, 20_000, 20))
-ROUNDS = 9
+ROUNDS = 7
 SS_COMMANDS = {"sockets": "ss -tuxanp", "queues": "ss -ltnp"}
 TOOLS = {"netdiag": "netdiag", "ssh": "`ssh`", "shared_ssh": "`ssh`, ControlMaster"}
 

@@ -1,4 +1,4 @@
-"""`set` on a real host: VLAN interfaces, and pods that have another value than the host."""
+"""`set` and the tables on a real host: VLAN interfaces, and pods that have another value than the host."""
 
 import re
 from collections.abc import AsyncIterator
@@ -8,6 +8,8 @@ import pytest_asyncio
 
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.change_request import DirectChangeRequest, NotProposed
+from bot.core.report.counts import CountedThing
+from bot.core.report.request import RunRequest
 from netdiag_demo import Fleet
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, open_lab_app
 
@@ -44,6 +46,13 @@ async def test_the_key_of_a_vlan_is_set_persisted_and_rolled_back(lab: LabApp, i
     rollback = await lab.app.operations.revert(record.change.id, await lab.app.directory.get_account(REQUESTER.key))
     assert (await lab.finish(rollback.change.id)).state is ChangeState.DONE
     assert await lab.fleet.sh(HOST, f"cat {path}; find /etc/sysctl.d -name 'zz-netdiag-*'") == "1"
+
+
+@pytest.mark.parametrize("kind", [CountedThing.SOCKETS, CountedThing.QUEUES, CountedThing.SYSCTL])
+async def test_the_tables_name_the_pod(lab: LabApp, kind: CountedThing) -> None:
+    report = await lab.app.operations.count(kind, RunRequest(REQUESTER, HOST), lambda _: None)
+    assert report.known
+    assert any("shop" in row["place"] for row in report.hosts[0].rows)
 
 
 async def test_a_pod_with_another_value_is_named_and_offered(lab: LabApp) -> None:

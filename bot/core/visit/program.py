@@ -241,5 +241,5 @@ def _batch_limits(probes: Sequence[Probe[Any]], window: float) -> tuple[int, int
     """The batch limits, as in schedule.sh: far more time than usual, and twice the largest output per sample."""
     max_seconds = max(int(section_seconds(probe)) for probe in probes)
     batch_seconds = math.ceil(window) + min(_BATCH_SECONDS, 2 * max_seconds)
-    batch_bytes = 2 * SAMPLES * max(probe.max_bytes for probe in probes)
+    batch_bytes = 2 * SAMPLES * max((probe.max_bytes for probe in probes if not probe.runs_alone), default=0)
     return batch_seconds, batch_bytes

@@ -12,7 +12,7 @@ from bot.probes._text import require_tools
 from bot.probes.netns import NetnsFacts, get_namespaces
 
 TIMEOUT_SECONDS = 60.0
-MAX_BYTES = 32 * 1024 * 1024
+MAX_BYTES = 16 * 1024 * 1024
 
 _FUNCTIONS = require_tools("awk", "find", "grep", "ls", "xargs") + read_script(
     __name__, "namespaces.sh", CHOOSE_NAMESPACES=read_script(__name__, "choose_namespaces.awk")
