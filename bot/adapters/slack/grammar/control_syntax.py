@@ -11,13 +11,15 @@ from bot.core.durations import parse_duration
 from bot.core.errors import RequestError
 from bot.core.faults import silence
 from bot.core.hosts.selector import ALL_HOSTS
-from bot.core.hosts.url import is_url
 from bot.core.text import sanitize_text
 
 _HOST_LIST = re.compile(r"^(?:[^\s,]+,\s*)+")
 _BECAUSE = re.compile(r"because(?:\s+|$)", re.IGNORECASE)
 _INFLECTED_WORD = re.compile(r"[a-z]{2,}ed|[a-z]{3,}[^s]s")
 """After "halt", such a word is a verb ("halt works") or an object ("halt deploys")."""
+_PROBLEMS = {*vocabulary.SYMPTOM.split("|"), "fire", "freeze", "incident", "maintenance", "outage"} - {"fix", "repair"}
+_REFERENCE = re.compile(rf"(?<![\w-])(?:{TICKET.pattern}|[@#]\w|https?://)")
+"""A ticket, person, channel or link."""
 _OTHER_OBJECTS = frozenset(
     f"{vocabulary.SWEEPS}|{vocabulary.ALERTS}|diagnosis|help|history|please|request|status|watch".split("|")
 )
@@ -41,19 +43,28 @@ def parse_halt(word: CommandWord, text: str, names: TypedNames) -> Command:
 
 
 def _check_bare_halt_reason(reason: str, names: TypedNames) -> None:
-    words = [clean_word(word).lower() for word in reason.split()]
+    """Accept a reason that reports a problem, offer one that netdiag knows nothing about, and refuse the rest."""
+    words = [clean_word(word).strip("*_").lower() for word in reason.split()]
     starts_statement = words[0] in ("it's", "we", "i") or words[1:2] in (["is"], ["are"])
-    continues_verb = not starts_statement and (is_prose(words[0]) or _INFLECTED_WORD.fullmatch(words[0]))
-    is_lone_word = len(words) == 1 and not (TICKET.fullmatch(reason) or is_url(reason) or words[0] in vocabulary.CAUSES)
+    continues_verb = not starts_statement and (
+        words[0] in vocabulary.FUNCTION_WORDS or _INFLECTED_WORD.fullmatch(words[0])
+    )
     other_objects = (word for word in words if {word, word.removesuffix("s")} & _OTHER_OBJECTS)
-    doubtful_word = find_doubtful_word(reason, names) or next(other_objects, "")
-    if doubtful_word or continues_verb or is_lone_word:
+    doubtful_word = find_doubtful_word(reason, names) or next(other_objects, words[0] if continues_verb else "")
+    if not doubtful_word and (_PROBLEMS.intersection(words) or _REFERENCE.search(reason)):
+        return
+    doubtful_word = doubtful_word or next((word for word in words if names.is_keyword(word) or len(words) == 1), "")
+    if not doubtful_word:
+        command_text = f"halt because {reason}"
         raise AmbiguousCommand(
-            f'Nothing was halted, because "{sanitize_text(doubtful_word or words[0], 60)}" may not be meant as a '
-            "reason. To stop all changes on every host, use halt because REASON.",
-            ("halt because REASON",),
-            ["status"],
+            f"Stop all changes on every host? {sanitize_text(command_text, 500)}", (command_text,), [command_text]
         )
+    raise AmbiguousCommand(
+        f'Nothing was halted, because "{sanitize_text(doubtful_word, 60)}" may not be meant as a reason. '
+        "To stop all changes on every host, use halt because REASON.",
+        ("halt because REASON",),
+        ["status"],
+    )
 
 
 def parse_resume(word: CommandWord, text: str, _names: TypedNames) -> Command:

@@ -28,6 +28,7 @@ _TARGETS = (
     "both? <target:host_list>",
     "<target:all_hosts>",
     f"all? of? the|our? <target:group> {_HOST_NOUNS}|group",
+    f"all the? {_HOST_NOUNS} in the? <target:group> group?",
     "all of? <target:group>",
     "every|each <target:group> host|node|server|machine|box",
 )
@@ -74,9 +75,9 @@ _PRUNE_PARTS = (
     "from|out-of|behind the? service|virtual-service|vip? <service:endpoint>",
 )
 
-_RESTART = "restart|bounce|recycle|kick"
+_RESTART = "restart|bounce|recycle"
 _RUN = "run|execute|launch|trigger"
-_MUTE = "silence|mute|snooze|suppress"
+_MUTE = "silence|mute|snooze|suppress|quiet"
 _ALERTS = "alerts|alerting|alarms|notifications|warnings|pages|paging"
 _SILENCE = "silence {target} {finding} for {duration} because {reason}"
 _SILENCE_PARTS = (*_after("on|for|about|from"), "for the-next? <duration>")
@@ -99,7 +100,8 @@ PARAPHRASES: Sequence[Paraphrase] = (
     *_list(
         _request("set"),
         [
-            f"{_SET} {_THE} {_SYSCTL}? <target:hosts>? <key> {_SYSCTL}|value|limit? <value:numbers>?",
+            f"{_SET} {_THE} {_SYSCTL}? <target:hosts>? <key> {_SYSCTL}|value|limit?",
+            f"set {_THE} {_SYSCTL}? <target:hosts>? <key> <value:numbers>",
             f"{_SET} the? conntrack-table bigger|larger? key=net.netfilter.nf_conntrack_max",
             f"{_SET} {_THE} {_SYSCTL}",
         ],
@@ -112,6 +114,8 @@ PARAPHRASES: Sequence[Paraphrase] = (
             "<key> to <value:numbers>",
             "enable|turn-on <key> value=1",
             "disable|turn-off <key> value=0",
+            "turn <key> on value=1 on <target>",
+            "turn <key> off value=0",
         ],
         _SYSCTL_PARTS,
     ),
@@ -136,6 +140,8 @@ PARAPHRASES: Sequence[Paraphrase] = (
             f"{_PRUNE} {_THE} dead|stale server|servers <real_server:endpoint>?",
             f"{_PRUNE}|take <real_server:endpoint> from|out-of {_POOL}",
             f"{_PRUNE}|take <real_server:endpoint> from|out-of the? service|virtual-service|vip? <service:endpoint>",
+            "remove|evict <real_server:endpoint> from <target>",
+            f"prune <target> service <service:endpoint> server|{_REAL_SERVER} <real_server:endpoint>",
             "prune <real_server:endpoint>|ipvs?",
         ],
         _PRUNE_PARTS,
@@ -151,6 +157,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
             f"sudo? systemctl? {_RESTART} the? <target:hosts>? <unit:name>",
             f"{_RESTART} the? <unit:word> service|daemon|unit",
             f"{_RESTART} {_THE} service|unit <unit:word>?",
+            "kick <unit:name> on <target>",
             "give <unit:name> a restart",
             "restart|bounce it",
             "restart",
@@ -247,9 +254,9 @@ PARAPHRASES: Sequence[Paraphrase] = (
         [
             f"{_ROLL_BACK} <target:logged_target>?",
             f"{_ROLL_BACK} change <target:logged_target>",
-            f"{_ROLL_BACK} it|that|this",
+            f"{_ROLL_BACK} it|that|this|a-change",
             "roll it|that|this back",
-            f"{_ROLL_BACK} the|a|that|this? <about:subject>? change|fix",
+            f"{_ROLL_BACK} the|that|this? <about:subject>? change|fix",
             f"{_ROLL_BACK} the? {_LAST} <about:subject>? change|fix",
             f"{_ROLL_BACK} the? <about:subject> restart?",
         ],

@@ -11,12 +11,14 @@ _QUOTATION = re.compile(r'"[^"]*"|`[^`]*`')
 _QUALIFIER = re.compile(
     r"""
     [^\s?]*\?+[!)]*(?!\S)
-    | \b(?: except | excluding | unless | apart\ from | other\ than | (?<!see\ )(?<!check\ )if | hypothetically
-          | only\ (?:on|when|after|once) | never\ ?mind | just\ kidding | scratch\ that | dry[\ -]run )\b
+    | \b(?: except | exclud(?:ed|ing) | unless | apart\ from | other\ than | (?<!see\ )(?<!check\ )if | hypothetically
+          | only\ (?:on|when|after|once) | never\ ?mind | just\ kidding | scratch\ that | dry[\ -]run
+          | starting\ (?:at|on|tomorrow|tonight) )\b
     | (?: (?<=[,;.(—-])\ ? | \bbut\ )
       (?: don't | do\ not | only | (?:no,?\ )?wait | hold | actually | maybe | after | when | once | skip | leave
-        | tomorrow | tonight | later | cancel | ignore | at\ \d+ | not\ (?:on|for|now|yet|before|until|today) )\b
-    | \bbut\ not\b
+        | tomorrow | tonight | later | cancel | ignore | (?:at|in)\ \d+ | no(?=,)
+        | not\ (?:on|for|now|yet|before|until|today) )\b
+    | \bbut\ not\b | \b(?:netns|persist)=\S+
     """,
     re.IGNORECASE | re.VERBOSE,
 )
@@ -25,7 +27,7 @@ _EXCLUDED_NAME = re.compile(r"\b(?:not|skip|without)(?: on)? (\S+)", re.IGNORECA
 
 
 def check_reason(reason: str, names: TypedNames) -> None:
-    """Raise UsageError if the text after "because" seems to limit the request or take it back."""
+    """Raise UsageError if the text after "because" seems to limit or cancel the request."""
     text = _QUOTATION.sub("", reason)
     exclusions = (match for match in _EXCLUDED_NAME.finditer(text) if find_typed_target(match[1], names))
     if qualifier := _QUALIFIER.search(text) or next(exclusions, None):
@@ -40,7 +42,11 @@ def find_doubtful_word(reason: str, names: TypedNames) -> str:
     for typed in _QUOTATION.sub("", reason).split():
         word = clean_word(typed).lower()
         is_markup = typed.startswith(("-", "~")) and len(typed) > 1
-        is_argument = find_typed_target(typed, names) or DURATION.fullmatch(word) or _TIME_OF_DAY.fullmatch(word)
+        is_argument = (
+            find_typed_target(typed.removesuffix("'s"), names)
+            or DURATION.fullmatch(word)
+            or _TIME_OF_DAY.fullmatch(word)
+        )
         if is_markup or is_argument or typed.endswith("?") or word in vocabulary.QUALIFIERS:
             return typed
     return ""

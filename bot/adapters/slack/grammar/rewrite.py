@@ -20,7 +20,7 @@ DEFAULT_DURATION = "2h"
 """A button shows these if the request has none."""
 
 _OPENING = re.compile(
-    r"(?:(?:hey|hi|hello|ok|okay|please|pls|plz|kindly|just|now|let's|lets|go ahead and|(?P<asks>(?:can|could|would) "
+    r"(?:(?:hey|hi|hello|ok|okay|please|pls|plz|kindly|let's|lets|go ahead and|(?P<asks>(?:can|could|would) "
     r"you)|(?:i|we) (?:need|want)(?: you)? to|i'd like(?: you)? to)[\s,:!]+)*",
     re.IGNORECASE,
 )
@@ -121,7 +121,7 @@ def _rewrite_with_cause(request: str, names: TypedNames) -> Rewrite | None:
 def _write(
     paraphrase: Paraphrase, match: Match, reason: str, words: Sequence[str], names: TypedNames
 ) -> Rewrite | None:
-    """None if the request has several readings, or its hosts are in doubt."""
+    """None if the request has several readings, or its hosts or duration are in doubt."""
     reading, *other_readings = match.readings
     if other_readings:
         return None
@@ -147,5 +147,7 @@ def _write(
     if not fields["target"] and "{finding}" in template:
         return None  # the finding would be read as the target
     lacks_duration = "{duration}" in template and "duration" not in values
+    if lacks_duration and find_doubtful_word(reason, names):
+        return None  # the reason may say how long
     has_defaults = lacks_duration or ("{reason}" in template and not reason)
     return Rewrite(" ".join(template.format(**fields).split()), joins_hosts, has_defaults)

@@ -22,7 +22,7 @@ _NUMBER = re.compile(r"\d+|\d{1,3}(?:,\d{3})+")
 _IPV4 = r"\d+(?:\.\d+){3}"
 _IPV6 = r"[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*"
 _ENDPOINT = rf"(?:{_IPV4}|\[{_IPV6}\])(?::\d+(?:/\w+)?)?|{_IPV6}"
-_INFLECTED_WORD = re.compile(r"[a-z]{3,}(?:ed|ly)")
+_INFLECTED_WORD = re.compile(r"[a-z]{3,}(?:ed|ly|ful)")
 _NUMBERED_HOST = re.compile(r"[a-z-]+\d+", re.IGNORECASE)
 _ALL_HOSTS = re.compile(r"(?:all|every)(?: of)?(?: the| our)? (?:host|node|server|machine)s?|the (?:whole )?fleet")
 MAX_VALUE_WORDS = 4
@@ -38,7 +38,7 @@ def split_request(text: str, names: TypedNames) -> list[str]:
         previous = words[-1] if words else ""
         unit = _UNIT.fullmatch(clean_word(word)) if re.fullmatch(r"(?:.+=)?[\d.]*\d", previous) else None
         if unit and "?" not in word:
-            words[-1] += word[: 2 if unit[0].lower() == "ms" else 1].lower()
+            words[-1] += unit[0][: 2 if unit[0].lower() == "ms" else 1]
         elif word == "," or (previous.endswith(",") and _are_alike(previous, word, names)):
             words[-1:] = [previous + word]
         else:

@@ -76,17 +76,18 @@ FUNCTION_WORDS = (
     QUALIFIERS
     | QUESTION_WORDS
     | _words("""
-        a about again all also an and any anything anywhere as asap at back be because been both by declared do down
-        each else every everyone everywhere for from here i in it it's its just like loop me my neither next none nor
-        nothing now of off ok on one or other our out over please pls same so some something than thanks that the their
-        them there these they this those to too twice up us we with you your
+        a about again all also an and another any anything anywhere as asap at back be because been both by complete
+        declared do down each else every everyone everywhere for from help here i in it it's its just like loop me my
+        neither next none nor nothing now of off ok on one or other our out output over plan please pls policy rate same
+        so some something status than thanks that the their them there these they this those to too twice up us we with
+        you your
     """)
 )
 """Words that are never the name of a service, script, sweep or finding."""
 CAUSES = _words("""
-    broken crashed dead decommissioned deploy down dropping drops errors failing fire flapping frozen full gone hanging
-    hung incident leak leaking maintenance migrating migration move moving noisy outage overflowing overflows patching
-    reboot rebooting recabling replacing retired slow stuck swap swapping unresponsive upgrade upgrading wedged
+    broken crashed dead decommissioned deploy down dropping drops errors failing fire flapping freeze frozen full gone
+    hanging hung incident leak leaking maintenance migrating migration move moving noisy outage overflowing overflows
+    patching reboot rebooting recabling replacing retired slow stuck swap swapping unresponsive upgrade upgrading wedged
 """)
 """A clause with one of these words gives the reason for a change."""
 OUTCOMES = _words("cancelled declined denied expired failed rejected")
