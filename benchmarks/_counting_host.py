@@ -53,8 +53,12 @@ async def time_bot(slack: LocalSlack, command: str) -> float:
         return [message.text for message in messages if message.text.startswith("web-1: ")]
 
     started = time.monotonic()
-    await slack.command("alice", CHANNEL, f"/netdiag {command} web-1")
-    await slack.wait_until(list_answers, TIMEOUT)
+    outcome = await slack.command("alice", CHANNEL, f"/netdiag {command} web-1")
+    try:
+        await slack.wait_until(list_answers, TIMEOUT)
+    except TimeoutError:
+        messages = (*slack.messages(CHANNEL)[earlier_count:], *slack.ephemerals("alice"))
+        raise RuntimeError(f"no table for {command} ({outcome}): {[message.text for message in messages]}") from None
     seconds = time.monotonic() - started
     if "incomplete" in list_answers()[0] or "unknown" in list_answers()[0]:
         raise RuntimeError(list_answers()[0])
