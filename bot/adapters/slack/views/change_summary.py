@@ -22,7 +22,7 @@ from bot.adapters.slack.views.change_details import TEXT_LIMIT, build_history_bl
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.change import Argv, Change, HostCheck, Plan
 from bot.core.change.legacy_text import read_plan_title
-from bot.core.change.readable import format_command
+from bot.core.change.readable import format_command, is_script
 from bot.core.change.sequence import follow_chain, list_repeated_steps, list_steps
 from bot.core.change.wording import (
     describe_failure,
@@ -103,10 +103,11 @@ def _list_safeguards(step: Change, full_change: Change) -> Iterator[Element]:
 
 
 def _describe_commands(commands: Sequence[Argv], descriptions: Sequence[str]) -> Iterator[Element]:
-    """A readable command stands for itself. A long one is replaced by its description, or else counted."""
+    """A readable command stands for itself. A script or a long one is replaced by its description, or else counted."""
     omitted_count = 0
     for argv, description in zip_longest(commands, descriptions):
-        if argv and len(command := format_command(argv)) <= MAX_COMMAND_LENGTH:
+        is_described_script = argv and description and is_script(argv)
+        if argv and not is_described_script and len(command := format_command(argv)) <= MAX_COMMAND_LENGTH:
             yield fixed_width_text([command])
         elif description:
             yield text_line(text_run(description, max_length=TEXT_LIMIT))
