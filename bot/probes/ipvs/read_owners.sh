@@ -28,11 +28,11 @@ print_keepalived() {
     configuration=$(print_running_configuration "$keepalived_pid")
     [ -n "$configuration" ] || echo 'not-read configuration private'
   fi
-  [ -n "$configuration" ] || {
-    echo "unread $table keepalived"
-    return
+  printf '%s\n' "$configuration" | grep '^virtual_server' >/dev/null || {
+    # A template may define virtual servers too.
+    case $configuration in '' | *unresolved*) echo "unread $table keepalived" ;; esac
+    return 0
   }
-  printf '%s\n' "$configuration" | grep '^virtual_server' >/dev/null || return 0
   echo "owner $table keepalived"
   printf '%s\n' "$configuration" | number_lines "$table" "$keepalived_pid"
 }
