@@ -66,7 +66,7 @@ def test_finding_text_is_well_formed_in_every_case(playbook: str) -> None:
         assert finding.by_hand or finding.offers, location
 
 
-def test_a_stale_real_server_whose_port_is_closed_is_said_to_refuse_connections() -> None:
+def test_a_stale_real_server_whose_port_is_closed_is_reported_as_refusing() -> None:
     findings = dict(diagnose_cases("ipvs"))["stale-by-inventory"].findings
     (stale,) = (finding for finding in findings if finding.id == "ipvs-stale-real-server")
     assert stale.short.endswith("which is refusing connections.")
