@@ -46,7 +46,7 @@ def run_visit(shell: tuple[str, ...]) -> tuple[Mapping[str, Any], Mapping[str, A
 
 @pytest.fixture(params=EACH_SHELL)
 def shell(request: pytest.FixtureRequest) -> tuple[str, ...]:
-    return request.param
+    return tuple(request.param)
 
 
 def test_every_probe_has_its_evidence(shell) -> None:
@@ -205,7 +205,7 @@ NO_PTRACE = ("setpriv", "--bounding-set=-sys_ptrace", "--inh-caps=-sys_ptrace", 
 
 @pytest.fixture(params=[AS_NOBODY, NO_PTRACE], ids=["nobody", "root without CAP_SYS_PTRACE"])
 def login(request: pytest.FixtureRequest) -> tuple[str, ...]:
-    return request.param
+    return tuple(request.param)
 
 
 def test_unprivileged_login_reads_the_host_queue_and_counters(login) -> None:
