@@ -185,6 +185,19 @@ async def test_timed_out_program_returns_partial_output_without_a_status(
     assert expect_output(await shell.run(host, "echo next", deadline=20, max_bytes=MAX_BYTES)).stdout == b"next\n"
 
 
+async def test_a_program_waits_for_its_turn_or_is_told_to_try_again(server: Sshd, make_shell: ShellFactory) -> None:
+    host = server.host()
+    shell = make_shell(host)
+    _, impatient, patient = await asyncio.gather(
+        shell.run(host, "sleep 1", deadline=60, max_bytes=MAX_BYTES),
+        shell.run(host, "true", deadline=0.1, max_bytes=MAX_BYTES),
+        shell.run(host, "echo turn", deadline=60, max_bytes=MAX_BYTES, silence=30),
+    )
+    assert isinstance(impatient, HostFailure)
+    assert impatient.reason.endswith("is busy with other netdiag requests; try again in a minute")
+    assert expect_output(patient).stdout == b"turn\n"
+
+
 async def test_many_hung_programs_never_use_up_the_sessions_of_a_host(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     shell = make_shell(host)
