@@ -125,7 +125,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
             Phrase(start, (*_ON_OR_BARE, f"to <{name}:seconds>", f"from <previous:seconds> to <{name}:seconds>")),
         )
         for name, words in _TIMEOUT_NAMES.items()
-        for start in (f"{_SET} the? ipvs {words} {_TIMEOUT}?", f"{_SET} the? {words} {_TIMEOUT}? for|in? ipvs")
+        for start in (f"{_SET}|drop the? ipvs {words} {_TIMEOUT}?", f"{_SET} the? {words} {_TIMEOUT}? for|in? ipvs")
     ),
     *_list(
         _request("timeouts"),
@@ -165,7 +165,9 @@ PARAPHRASES: Sequence[Paraphrase] = (
         _ON_OR_BARE,
     ),
     *_list(
-        _request("propose", "service.reload"), ["sudo? systemctl? reload the? <unit:name> service|config?"], _ON_OR_BARE
+        _request("propose", "service.reload"),
+        ["sudo? systemctl? reload the? <target:hosts>? <unit:name> service|config?"],
+        _ON_OR_BARE,
     ),
     *_list(
         _request("script"),
@@ -219,7 +221,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
     ),
     *_list(
         "sweep {sweep} now",
-        [f"{_RUN}|start the? <sweep> sweep", f"{_RUN}|start the? sweep <sweep>", "sweep <sweep> now"],
+        [f"{_RUN}|start|kick-off the? <sweep> sweep", f"{_RUN}|start|kick-off the? sweep <sweep>", "sweep <sweep> now"],
     ),
     *_list(
         "sweep {sweep} pause {duration} because {reason}",

@@ -13,15 +13,27 @@ _QUALIFIER = re.compile(
     [^\s?]*\?+[!)]*(?!\S)
     | \b(?: except | exclud(?:ed|ing) | unless | apart\ from | other\ than | (?<!see\ )(?<!check\ )if | hypothetically
           | only\ (?:on|when|after|once) | never\ ?mind | just\ kidding | scratch\ that | dry[\ -]run
-          | starting\ (?:at|on|tomorrow|tonight) )\b
+          | nvm | jk )\b
     | (?: (?<=[,;.(—-])\ ? | \bbut\ )
       (?: don't | do\ not | only | (?:no,?\ )?wait | hold | actually | maybe | after | when | once | skip | leave
-        | tomorrow | tonight | later | cancel | ignore | (?:at|in)\ \d+ | no(?=,)
+        | later | cancel | first | then | until | before | from | for\ \d+ | ignore | (?:at|in)\ \d+ | no(?=,)
         | not\ (?:on|for|now|yet|before|until|today) )\b
     | \bbut\ not\b | \b(?:netns|persist)=\S+
     """,
     re.IGNORECASE | re.VERBOSE,
 )
+_TIMING = re.compile(
+    r"""
+    \b(?: (?:start(?:s|ing)? | begin(?:s|ning)? | effective | as\ of)\ (?:at | on | in | from | \d[\w:]*)
+        | tomorrow | tonight | later\ today | next\ (?:week|\w+day) | this\ (?:evening|weekend)
+        | wait\ (?:for|until|till) | not\ (?:before|until) | in\ (?:an?|\d+)\ ?(?:h|m|mins?|minutes?|hours?)
+        | temporarily | (?:just|only)\ for | (?:revert|undo|roll\ back)(?:\ it)?\ (?:after|in|at)
+        | one[\ -](?:by[\ -]one | (?:\w+\ )?at[\ -]a[\ -]time) | sequentially | serially | in\ parallel | all\ at\ once
+        | gradually | staggered | in\ batches )\b
+    """,
+    re.IGNORECASE | re.VERBOSE,
+)
+"""When, for how long or in what order. netdiag acts at once and in its own order, whatever the reason says."""
 _TIME_OF_DAY = re.compile(r"\d\d?(?::\d\d)?[ap]m|\d\d?:\d\d")
 _EXCLUDED_NAME = re.compile(r"\b(?:not|skip|without)(?: on)? (\S+)", re.IGNORECASE)
 
@@ -30,7 +42,7 @@ def check_reason(reason: str, names: TypedNames) -> None:
     """Raise UsageError if the text after "because" seems to limit or cancel the request."""
     text = _QUOTATION.sub("", reason)
     exclusions = (match for match in _EXCLUDED_NAME.finditer(text) if find_typed_target(match[1], names))
-    if qualifier := _QUALIFIER.search(text) or next(exclusions, None):
+    if qualifier := _QUALIFIER.search(text) or _TIMING.search(text) or next(exclusions, None):
         raise UsageError(
             f'"{sanitize_text(qualifier[0].strip(), 60)}" reads like a question, exception or condition, but a reason '
             "does not limit a request. Reword the request, or put the reason in quotation marks"
