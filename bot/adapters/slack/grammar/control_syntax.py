@@ -3,7 +3,7 @@
 import re
 
 from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.grammar.reason import check_reason, find_doubtful_word
+from bot.adapters.slack.grammar.reason import check_reason, check_reason_has_no_start, find_doubtful_word
 from bot.adapters.slack.grammar.slots import TICKET, find_typed_target, is_prose
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.typed_names import AmbiguousCommand, TypedNames, UsageError, clean_word
@@ -84,7 +84,9 @@ def parse_id(word: CommandWord, text: str, names: TypedNames) -> Command:
 
 def parse_silence(word: CommandWord, text: str, names: TypedNames) -> Command:
     arguments = _complete_hosts(text, names)
-    _check_selection(silence.parse_silence(arguments), names)
+    request = silence.parse_silence(arguments)
+    _check_selection(request, names)
+    check_reason_has_no_start(request.reason)
     return Command(word, rest=arguments)
 
 
@@ -140,6 +142,7 @@ def parse_sweep(word: CommandWord, text: str, names: TypedNames) -> Command:
     if not has_because and (doubtful_word := find_doubtful_word(reason, names)):
         raise UsageError(f'"{sanitize_text(doubtful_word, 60)}" may not be meant as a reason: put "because" before it')
     check_reason(reason, names)
+    check_reason_has_no_start(reason)
     return Command(word, name, rest=f"pause {rest}")
 
 

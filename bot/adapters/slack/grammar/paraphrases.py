@@ -225,12 +225,19 @@ PARAPHRASES: Sequence[Paraphrase] = (
     ),
     *_list(
         "sweep {sweep} pause {duration} because {reason}",
-        ["pause|suspend the? <sweep> sweep", "pause|suspend the? sweep <sweep>"],
-        ["for? the-next? <duration>"],
+        [
+            "pause|suspend the? <sweep> sweep for? the-next? <duration>",
+            "pause|suspend the? sweep <sweep> for? the-next? <duration>",
+        ],
     ),
     *_list(
         "sweep {sweep} resume",
-        ["resume|unpause the? <sweep> sweep", "resume|unpause the? sweep <sweep>", "sweep <sweep> resume"],
+        [
+            "resume|unpause the? <sweep> sweep",
+            "resume|unpause the? sweep <sweep>",
+            "sweep <sweep> resume",
+            "turn the? <sweep> sweep back-on",
+        ],
     ),
     *_list(
         "halt because {reason}",

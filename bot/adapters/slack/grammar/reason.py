@@ -24,7 +24,8 @@ _QUALIFIER = re.compile(
 )
 _TIMING = re.compile(
     r"""
-    \b(?: (?:start(?:s|ing)? | begin(?:s|ning)? | effective | as\ of)\ (?:at | on | in | from | \d[\w:]*)
+    \b(?: (?:start(?:s|ing)? | begin(?:s|ning)? | effective | as\ of)
+          \ (?:at | on | in | from | next | \d[\w:]* | \w+day)
         | tomorrow | tonight | later\ today | next\ (?:week|\w+day) | this\ (?:evening|weekend)
         | wait\ (?:for|until|till) | not\ (?:before|until) | in\ (?:an?|\d+)\ ?(?:h|m|mins?|minutes?|hours?)
         | temporarily | (?:just|only)\ for | (?:revert|undo|roll\ back)(?:\ it)?\ (?:after|in|at)
@@ -35,6 +36,11 @@ _TIMING = re.compile(
 )
 """When, for how long or in what order. netdiag acts at once and in its own order, whatever the reason says."""
 _TIME_OF_DAY = re.compile(r"\d\d?(?::\d\d)?[ap]m|\d\d?:\d\d")
+_MOMENT = re.compile(
+    rf"(?<!since )(?<![\w.:/-])(?:{_TIME_OF_DAY.pattern}|\d{{4}}-\d\d-\d\d|midnight|noon|weekend"
+    r"|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?![\w:'])",
+    re.IGNORECASE,
+)
 _EXCLUDED_NAME = re.compile(r"\b(?:not|skip|without)(?: on)? (\S+)", re.IGNORECASE)
 
 
@@ -46,6 +52,15 @@ def check_reason(reason: str, names: TypedNames) -> None:
         raise UsageError(
             f'"{sanitize_text(qualifier[0].strip(), 60)}" reads like a question, exception or condition, but a reason '
             "does not limit a request. Reword the request, or put the reason in quotation marks"
+        )
+
+
+def check_reason_has_no_start(reason: str) -> None:
+    """Raise UsageError if the reason of a silence or pause names a day or time, which may be meant as its start."""
+    if moment := _MOMENT.search(_QUOTATION.sub("", reason)):
+        raise UsageError(
+            f'this would start now, but the reason says "{moment[0]}". Send it when it should start, or put the reason '
+            "in quotation marks"
         )
 
 

@@ -87,7 +87,8 @@ FUNCTION_WORDS = (
 CAUSES = _words("""
     broken crashed dead decommissioned deploy down dropping drops errors failing fire flapping freeze frozen full gone
     hanging hung incident leak leaking maintenance migrating migration move moving noisy outage overflowing overflows
-    patching reboot rebooting recabling replacing retired slow stuck swap swapping unresponsive upgrade upgrading wedged
+    patching reboot rebooting recabling replacing retired sev1 sev2 slow stuck swap swapping unresponsive upgrade
+    upgrading wedged
 """)
 """A clause with one of these words gives the reason for a change."""
 OUTCOMES = _words("cancelled declined denied expired failed rejected")
