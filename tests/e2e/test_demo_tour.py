@@ -89,7 +89,7 @@ def test_suggestions_lead_through_all_five_operations(phone: Phone, demo: Demo) 
     phone.send_next("ipvs-table lb-1", ":8000")
     service = re.search(r"TCP +(\S+:6379)", demo.ssh("lb-1", "ipvsadm -Ln"))[1]
     assert count_refused_calls(demo, service) > 0
-    phone.send_next("prune lb-1", "ipvsadm -[de] ")
+    phone.send_next("prune lb-1", "ipvsadm -d ")
     phone.approve("Bob", lambda: ":8000" not in demo.ssh("lb-1", "ipvsadm -Ln"))
     assert count_refused_calls(demo, service) == 0
 

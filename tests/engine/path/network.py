@@ -17,7 +17,7 @@ import socket
 import subprocess
 import tempfile
 import time
-from collections.abc import AsyncIterator, Callable, Mapping, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
@@ -73,6 +73,7 @@ PLAYBOOKS = (
     "listen-queue",
 )
 CLONE_NEWNET = 0x40000000
+Handler = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
 
 
 @cache
@@ -99,11 +100,20 @@ class Echo(asyncio.DatagramProtocol):
 
 async def answer_http_request(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     """Answer a request once it is complete."""
-    with suppress(OSError, asyncio.IncompleteReadError):
-        await reader.readuntil(b"\r\n\r\n")
-        writer.write(b"HTTP/1.0 204 No Content\r\n\r\n")
-        await writer.drain()
-    writer.close()
+    await reader.readuntil(b"\r\n\r\n")
+    writer.write(b"HTTP/1.0 204 No Content\r\n\r\n")
+    await writer.drain()
+
+
+async def serve_connection(connection: socket.socket, handler: Handler) -> None:
+    reader, writer = await asyncio.open_connection(sock=connection)
+    try:
+        with suppress(OSError, asyncio.IncompleteReadError):  # the client may hang up at any time
+            await handler(reader, writer)
+            writer.close()
+            await writer.wait_closed()
+    finally:
+        writer.transport.abort()
 
 
 def wait_for_sleeper(pid: int) -> int:
@@ -137,6 +147,8 @@ class Network:
     """Stops the servers."""
     children: list[asyncio.subprocess.Process] = field(default_factory=list)
     """Programs that run on the hosts."""
+    connections: dict[socket.socket, asyncio.Task[None]] = field(default_factory=dict)
+    """Those that the servers have accepted, with their handlers."""
 
     def add_hosts(self) -> None:
         """Create the hosts: namespaces for network, processes and mounts."""
@@ -194,7 +206,33 @@ class Network:
         listener = self.open_socket("server", socket.SOCK_STREAM)
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         listener.bind((address, port))
-        self.cleanups.append((await asyncio.start_server(answer_http_request, sock=listener)).close)
+        self.accept(listener, answer_http_request)
+
+    def accept(self, listener: socket.socket, handler: Handler) -> None:
+        """Serve a bound socket. `asyncio.start_server` would leak a connection that arrives while it is closed."""
+        loop = asyncio.get_running_loop()
+
+        def accept_one() -> None:
+            with suppress(BlockingIOError, ConnectionAbortedError):
+                connection, _ = listener.accept()
+                self.connections[connection] = loop.create_task(serve_connection(connection, handler))
+
+        def close() -> None:
+            loop.remove_reader(listener)
+            listener.close()
+
+        listener.setblocking(False)
+        listener.listen(100)
+        loop.add_reader(listener, accept_one)
+        self.cleanups.append(close)
+
+    async def close_connections(self) -> None:
+        for connection, task in self.connections.items():
+            task.cancel()
+            with suppress(asyncio.CancelledError):
+                await task
+            await asyncio.sleep(0)  # a transport closes its socket in the next iteration of the loop
+            connection.close()
 
     async def echo(self) -> None:
         """Start a UDP echo server."""
@@ -326,6 +364,7 @@ async def network() -> AsyncIterator[Network]:
         yield net
     finally:
         net.stop()
+        await net.close_connections()
         for holder in net.holders:
             holder.kill()
             holder.wait()

@@ -9,6 +9,7 @@ import pytest
 
 from bot.core.path.answer import PathReport
 from tests.engine.path.network import network
+from tests.engine.path.web import close
 
 pytestmark = [
     pytest.mark.needs("root"),
@@ -148,7 +149,7 @@ async def test_a_proxy_that_closes_connections_is_explained_by_the_target_of_the
     async with network() as net:
         listener = net.open_socket("node", socket.SOCK_STREAM)
         listener.bind(("0.0.0.0", 80))
-        net.cleanups.append((await asyncio.start_server(lambda _, writer: writer.close(), sock=listener)).close)
+        net.accept(listener, close)
         net.run("node", rule.format("10.66.3.2:81"))
         wrong_port = await net.trace("10.66.2.2:80", unknown=["server"])
         net.run("node", rule.format("10.66.3.2:8080"))

@@ -5,14 +5,13 @@ import socket
 import struct
 import subprocess
 import tempfile
-from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager, suppress
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from tests.engine.path.network import Network, network
+from tests.engine.path.network import Handler, Network, network
 
-Handler = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
 SECRET = "body-or-header-that-stays-on-the-host"
 CONFIGURATION = """
 daemon off; master_process off; pid {root}/pid; error_log {root}/errors;
@@ -44,14 +43,9 @@ class WebSite:
         return (self.root / "requests").read_text().splitlines()
 
     async def serve(self, port: int, handler: Handler, host: str = "server", address: str = "0.0.0.0") -> None:
-        async def serve_one(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-            with suppress(OSError, asyncio.IncompleteReadError):  # the client may hang up at any time
-                await handler(reader, writer)
-            writer.close()
-
         listener = self.net.open_socket(host, socket.SOCK_STREAM, socket.AF_INET6 if ":" in address else socket.AF_INET)
         listener.bind((address, port))
-        self.net.cleanups.append((await asyncio.start_server(serve_one, sock=listener)).close)
+        self.net.accept(listener, handler)
 
 
 def respond(response: bytes, delay: float = 0) -> Handler:
