@@ -7,7 +7,7 @@ BUILD_SITE = NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --strict
 AS_ROOT = exec .ci/as-root
 # More workers than a small machine has cores, because many tests wait for hosts.
 WORKERS = 6
-QUICK_WORKERS = 3
+QUICK_WORKERS = 4
 # tests/needs.py defines the markers.
 QUICK_AND_SYSTEM_TESTS = -m pytest -m "not slow" -n $(WORKERS)
 # Tests start netdiag hundreds of times, and each start would compile it again.

@@ -78,10 +78,10 @@ IO_BOUND_TESTS = (
 )  # fmt: skip
 """Tests that mostly wait: for guest kernels, and for other hosts or a timeout."""
 SLOWEST_FILES = (
-    "incident_ipvs", "month", "lifecycle", "untrusted_text", "common_faults", "incident_vrrp", "incident_starved",
-    "rollback_guarantees", "incident_memory", "visit", "fleet", "visit_guarantees", "host_program", "openssh",
-    "flows", "terminal", "incident_accept", "kernel", "demo", "story", "year", "history", "url_credentials",
-    "name_collisions",
+    "command_table", "incident_ipvs", "month", "lifecycle", "untrusted_text", "common_faults", "incident_vrrp",
+    "incident_starved", "demo_tour", "rollback_guarantees", "incident_memory", "visit", "fleet", "visit_guarantees",
+    "host_program", "openssh", "flows", "terminal", "incident_accept", "kernel", "demo", "story", "year", "history",
+    "url_credentials", "name_collisions", "live", "sweeps", "host_program_crash", "host_program_persistence",
 )  # fmt: skip
 """The slowest files, in order. They start first, because one that starts late would run alone at the end."""
 CLONE_NEWNET = 0x40000000

@@ -64,6 +64,7 @@ async def test_a_restore_to_sqlite_voids_all_votes(backup: Path, tmp_path: Path)
 
 
 @pytest.mark.usefixtures("restored_logs")
+@pytest.mark.needs("postgresql")
 async def test_a_restore_to_postgresql_voids_all_votes(
     backup: Path, tmp_path: Path, empty_database: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -13,7 +13,8 @@ _QUALIFIER = re.compile(
     [^\s?]*\?+[!)]*(?!\S)
     | \b(?: except | exclud(?:ed|ing) | unless | apart\ from | other\ than | (?<!see\ )(?<!check\ )if | hypothetically
           | only\ (?:on|when|after|once) | never\ ?mind | just\ kidding | scratch\ that | dry[\ -]run
-          | nvm | jk )\b
+          | nvm | jk | pending\ (?:\S+\ )?(?:ok|approval|review|sign-?off|confirmation)
+          | (?:same|also)\ (?:on|for) | (?<![\w-]-)only(?=[.!)]*$) )\b
     | (?: (?<=[,;.(—-])\ ? | \bbut\ )
       (?: don't | do\ not | only | (?:no,?\ )?wait | hold | actually | maybe | after | when | once | skip | leave
         | later | cancel | first | then | until | before | from | for\ \d+ | ignore | (?:at|in)\ \d+ | no(?=,)
