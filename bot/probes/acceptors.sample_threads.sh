@@ -67,7 +67,7 @@ print_throttled() {
 # Prints "switches PID COUNT". The number of context switches rises whenever a process runs, however briefly.
 print_switches() {
   grep -sHE '^(non)?voluntary_ctxt_switches:' $status_files /dev/null |
-    awk -F '[/:]' '{ count[$3] += $NF } END { for (pid in count) printf "switches %s %.0f\n", pid, count[pid] }'
+    awk -F'[/:]' '{ count[$3] += $NF } END { for (pid in count) printf "switches %s %.0f\n", pid, count[pid] }'
 }
 
 # Succeeds if a signal, a debugger or a freezer has stopped a thread.

@@ -1,7 +1,7 @@
 # Prints the verdict on each real server in $ipvs_servers, and its ipvsadm options.
 # shellcheck disable=SC2154 # a parameter of the visit: ipvs_servers
 
-# Without IPVS, ipvsadm would load the kernel module.
+# Without IPVS, listing its table would load the kernel module.
 [ -e /proc/net/ip_vs ] || exit 0
 set -f
 # shellcheck disable=SC2086 # split into words on purpose

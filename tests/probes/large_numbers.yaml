@@ -3,7 +3,7 @@
 # <N> is replaced by numbers near 2^31, 2^32 and 2^63, and <N+5> by five more. Put it where the program reads a counter
 # or an inode; if it reads neither, put it in any number on the line. The order of the output lines does not matter.
 # `vars` are passed with -v, `env` as the environment, and `status` is the exit status. A sum that is marked `rounded`
-# only needs the precision of a double.
+# only needs the precision of a double. `proc_net` has the files that the program reads from /proc/net.
 
 # Listings
 - {program: 'add_holder(substr', input: "9 3 socket:[<N>]\n7 3 socket:[<N>]\n\nESTAB <N> ino:<N> sk:1", output: "ESTAB <N> owner:7 holders:9,7 ino:<N> sk:1"}
@@ -161,7 +161,7 @@
   vars: {most: 8}
   input: "conn 7 TCP 0A000001 0050 FFFFFFFE 0050 CLOSE <N>\n/proc/7/net/ip_vs:TCP 0A000001:0050 rr\n/proc/7/net/ip_vs: -> FFFFFFFE:0050 Masq <N> 0 <N>"
   output: 7 0A000001:0050 FFFFFFFE:0050 255.255.255.254 80
-- {program: '$NF ~ /^net:/', input: &link "l 1 0 0 0 Jan 1 00:00 /proc/7/ns/net -> net:[<N>]", output: 7 <N>}
+- {program: '$NF ~ /^net:/ {', input: &link "l 1 0 0 0 Jan 1 00:00 /proc/7/ns/net -> net:[<N>]", output: 7 <N>}
 - {program: '!($2 in seen)', input: "7 <N>\n8 <N+1>\n9 <N>", output: "<N> 7\n<N+1> 8"}
 - {program: 'print "holds", $1, substr', input: "7 3 socket:[<N>]", output: holds 7 <N>}
 - {program: 'RSTART + 7, RLENGTH - 7)', input: 'SYN-SENT owner:7 holders:7 ino:<N> sk:1 <->', output: "7"}
@@ -273,3 +273,40 @@
   env: {REQUEST: checks}
   input: "[check a]\ncommand = /bin/check <N>"
   output: "on_check a 'nobody' 15 '/bin/check' '<N>' |\ncat"
+
+# Complete listings
+- {program: 'RLENGTH - 13', input: "lrwx 1 0 0 0 /proc/7/ns/net -> net:[<N>]", output: "7 <N>"}
+- program: 'print own, "self"'
+  input: "self <N>\n9 <N+1>\n7 <N+1>\n1 2 0:4 net:[<N+2>] /run/netns/a rw"
+  output: "<N> self\n<N+1> /proc/7/ns/net\n<N+2> /run/netns/a"
+- {program: '%-32s%.20s', input: "7 <N> pipe:[5]", output: "/proc/7/fd pipe:[5]"}
+- {program: '"/limits", "/proc/"', input: <N>, output: "/proc/<N>/stat /proc/<N>/limits /proc/<N>/cgroup"}
+- program: in_listeners
+  input: "/proc/7/fd                      socket:[<N>]\nlisteners                       \n<N> <N+5> a:1 b:2 ino:<N> sk:1"
+  output: "listens <N> <N+5> a:1 <N> 7"
+- {program: '!seen[$6]++', input: "listens <N> <N> a:1 <N> 7", output: "7"}
+- {program: 'line[NR] = $0 } END', input: "<N> 01", output: "<N> 01"}
+- program: function read_sockstat
+  input: ""
+  proc_net: {sockstat: "TCP: inuse 1 orphan 0 tw 0 alloc <N>", tcp: "0: a b 0A c d e 0 0 <N>"}
+  output: "tcp 1 <N>\n<N> 0A"
+- program: in_tables
+  env: {VISIT: 1}
+  input: "/proc/7/fd                      socket:[<N>]\ntables                          \ntcp 1 1\n<N> 08\n<N+1> 0A"
+  output: "disconnected 0\nholds 7 1 1 1 0 0"
+- {program: '$1 == "holds" { print $2 }', input: "holds 7 <N>\n<N> -", output: "7\n<N>"}
+
+# Use of a real server
+- {program: '$1 == inode { print $2 }', vars: {inode: <N>}, input: "<N> 7 1", output: "7"}
+- program: '" -x " $3'
+  vars: {kind: -t, service: "a:1", server: "b:2"}
+  input: "-a -t a:1 -r b:2 -m -w <N>\n-> b:2 <N> 0"
+  output: "others no, -m -w <N> -x <N>"
+- program: function judge_quiet
+  vars: {kind: -t, service: "a:1", server: "b:2"}
+  input: "before -> b:2 <N> <N> <N> <N> <N>\nafter -> b:2 <N> <N> <N> <N> <N>\nentry complete\ntable -> b:2 Masq 1 0 0"
+  output: idle 0
+
+# Others
+- {program: '"switches %s', separator: '[/:]', input: "/proc/7/task/7/status:voluntary_ctxt_switches:\t<N>", output: "switches 7 <N>", rounded: true}
+- {program: 'print "listed", $1', input: "ip_vs <N>", output: listed ip_vs}

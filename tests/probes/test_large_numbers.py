@@ -79,7 +79,11 @@ def test_standalone_programs_keep_large_numbers(awk: Sequence[str], tmp_path: Pa
             for name, value in case.get("vars", {}).items():
                 options += ["-v", f"{name}={fill(value, number)}"]
             env = {name: fill(value, number) for name, value in case.get("env", {}).items()}
-            argv = [*awk, *options, program_of(case), "input"]
+            program = program_of(case)
+            for name, text in case.get("proc_net", {}).items():
+                (tmp_path / name).write_text(fill(text, number) + "\n")
+                program = program.replace('"/proc/net/', '"./')
+            argv = [*awk, *options, program, "input"]
             result = subprocess.run(argv, cwd=tmp_path, env=env, capture_output=True, text=True, check=False)
             actual, expected = (
                 normalize(text, rounded=case.get("rounded", False))

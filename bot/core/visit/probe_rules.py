@@ -22,12 +22,17 @@ _MODIFYING_COMMANDS = re.compile(
     r"|dd\s[^|;\n]*\bof=|touch\s|(mkdir|chmod|chown|truncate|tcpdump|nstat)\b)"
 )
 """Commands that a visit must never contain, because they change the host or load kernel modules."""
+_IPVS_IS_LOADED = "[ -e /proc/net/ip_vs ] || exit"
+_IPVS_LISTING = re.compile(r"ipvsadm -[LS]nc?(?=\s)")
+"""These only read, but they load the kernel module unless the script has checked for it."""
 _NAME = re.compile(r"[a-z][a-z0-9_]*")
 
 
 @lru_cache(1_000)
 def find_host_change(script: str) -> str:
     """The first command in a script that would change the host, or ""."""
+    if _IPVS_IS_LOADED in script:
+        script = _IPVS_LISTING.sub("", script)
     match = _MODIFYING_COMMANDS.search(script)
     return match[0].strip() if match else ""
 
