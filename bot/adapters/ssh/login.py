@@ -4,6 +4,8 @@ import asyncio
 import logging
 import re
 import socket
+import subprocess
+import threading
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from fnmatch import fnmatchcase
@@ -152,7 +154,7 @@ async def log_in(
             timeout_seconds = _parse_seconds(plan.options.get_text("connecttimeout")) or timeout_seconds
             family = _FAMILIES.get(plan.options.get_text("addressfamily").lower(), family)
             if plan.command:
-                options["sock"] = await _start_proxy_command(plan.command)
+                options["sock"] = _start_proxy_command(plan.command)
         is_direct = tunnel is None and "sock" not in options
         addresses = await _resolve_address(host, family) if is_direct else [host.address]
         for address in addresses[:-1]:
@@ -192,7 +194,7 @@ async def _find_old_key_types(
     scan_options["server_host_key_algs"] = obsolete_types
     with suppress(OSError, ValueError, asyncssh.Error):  # the caller reports the first error
         if plan is not None and plan.command:
-            scan_options["sock"] = await _start_proxy_command(plan.command)
+            scan_options["sock"] = _start_proxy_command(plan.command)
         async with asyncio.timeout(timeout_seconds):
             connection = await asyncssh.connect(host.address, host.port, tunnel=tunnel, config=None, **scan_options)
             connection.close()
@@ -239,15 +241,19 @@ async def _resolve_address(host: Host, family: int) -> list[str]:
     return list(addresses)[:_MAX_ADDRESSES]
 
 
-async def _start_proxy_command(command: str) -> socket.socket:
+def _start_proxy_command(command: str) -> socket.socket:
     """Start a proxy command and return our end of its socket. asyncssh's own would mix its stderr into the stream."""
     our_socket, proxy_socket = socket.socketpair()
     with proxy_socket:
-        await asyncio.create_subprocess_exec(
-            "/bin/sh", "-c", f"exec {command}",
-            stdin=proxy_socket.fileno(), stdout=proxy_socket.fileno(),
-            stderr=asyncio.subprocess.DEVNULL, start_new_session=True,
-        )  # fmt: skip
+        process = subprocess.Popen(
+            ["/bin/sh", "-c", f"exec {command}"],
+            stdin=proxy_socket,
+            stdout=proxy_socket,
+            stderr=subprocess.DEVNULL,
+            start_new_session=True,
+        )
+    # The command exits some time after its socket is closed, when the event loop may be gone.
+    threading.Thread(target=process.wait, daemon=True).start()
     return our_socket
 
 
