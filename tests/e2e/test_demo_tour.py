@@ -38,9 +38,11 @@ class Phone:
         self.switch_to(name)
         button = self.page.get_by_role("button", name="Approve")
         expect(button).to_have_count(1, timeout=TIMEOUT_MS)
+        rollback_buttons = self.page.get_by_role("button", name="Roll back")
+        finished_changes = rollback_buttons.count()
         click_and_confirm(self.page, self.page.locator("body"), "Approve")
         wait_until(is_applied)
-        expect(self.page.get_by_role("button", name="Roll back").last).to_be_visible(timeout=TIMEOUT_MS)
+        expect(rollback_buttons).to_have_count(finished_changes + 1, timeout=TIMEOUT_MS)
 
     def screenshot(self, name: str) -> None:
         if self.screenshot_dir:
@@ -56,6 +58,8 @@ def wait_until(condition: Callable[[], bool]) -> None:
 
 @pytest.fixture
 def phone(browser: Browser, demo: Demo, screenshot_dir: Path | None) -> Iterator[Phone]:  # noqa: F811
+    # On a busy machine, the demo's sweep would propose the prune before the test requests it.
+    Path(demo.info["inventory"], "sweeps.yaml").write_text("sweeps: {}\n")
     with browser.new_context(viewport=PHONE, device_scale_factor=2 if screenshot_dir else 1) as context:
         context.set_default_timeout(TIMEOUT_MS)
         page = context.new_page()
