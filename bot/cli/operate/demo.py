@@ -114,7 +114,7 @@ async def _run_slack_and_hosts(
     reason = fleet_unavailable_reason()
     hint = f"{tour.FAULTY_HOST} is broken: try `/netdiag {tour.FAULTY_HOST}`"
     if reason is not None:
-        hint += f"\n{format_notice(reason)}"
+        hint += f". {format_notice(reason)}"
     demo_channels = [
         replace(channel, purpose=hint) if channel.name == "netops" else channel for channel in default_channels(PEOPLE)
     ]
