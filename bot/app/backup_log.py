@@ -69,8 +69,8 @@ async def restore_and_log(settings: Settings, file: Path, *, force: bool) -> tup
             await store.append([event])
             need_approval = await void_approvals(store, now)
             # The bot would resume the clicks that were unfinished at the backup, and one may be an approval.
-            for key in (OPEN_JOBS, LEGACY_OPEN_JOBS):
-                await store.put_value(*key, {})
+            await store.put_value(*OPEN_JOBS, {})
+            await store.put_value(*LEGACY_OPEN_JOBS, {})
             if not result.halt and RESTORING in await store.read_halt_reason():
                 (state / HALT).unlink()
     except (StoreUnavailable, NetdiagError) as error:

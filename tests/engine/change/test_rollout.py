@@ -217,6 +217,7 @@ def describe_raise(old: int, pid: int, impact: str) -> dict[str, Any]:
     }
 
 
+@pytest.mark.needs("sysctl")
 async def test_slack_and_the_terminal_show_what_differs_between_hosts(fleet: Fleet) -> None:
     fleet.plan_fields = {"node-1": describe_raise(128, 51, "none"), "node-2": describe_raise(512, 77, "data is lost")}
     for text in read_card_and_plan(await request_rollout(fleet, "web"), fleet):
@@ -226,6 +227,7 @@ async def test_slack_and_the_terminal_show_what_differs_between_hosts(fleet: Fle
         assert re.search(r"node-1[:,] lower x 4096 → 128.*\n.*node-2[:,] lower x 4096 → 512", text)
 
 
+@pytest.mark.needs("sysctl")
 async def test_a_long_list_of_hosts_is_titled_by_count_and_pattern_and_named_below(fleet: Fleet) -> None:
     fleet.plan_fields = dict.fromkeys(HOST_NAMES, describe_raise(128, 51, "none"))
     for text in read_card_and_plan(await request_rollout(fleet, "node-*"), fleet):
