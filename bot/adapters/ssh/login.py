@@ -247,8 +247,8 @@ def _start_proxy_command(command: str) -> socket.socket:
     with proxy_socket:
         process = subprocess.Popen(
             ["/bin/sh", "-c", f"exec {command}"],
-            stdin=proxy_socket,
-            stdout=proxy_socket,
+            stdin=proxy_socket.fileno(),
+            stdout=proxy_socket.fileno(),
             stderr=subprocess.DEVNULL,
             start_new_session=True,
         )
