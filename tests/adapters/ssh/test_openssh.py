@@ -185,7 +185,7 @@ async def test_timed_out_program_returns_partial_output_without_a_status(
     assert expect_output(await shell.run(host, "echo next", deadline=20, max_bytes=MAX_BYTES)).stdout == b"next\n"
 
 
-async def test_a_program_waits_for_its_turn_or_is_told_to_try_again(server: Sshd, make_shell: ShellFactory) -> None:
+async def test_a_program_waits_for_its_turn_or_times_out_with_advice(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     shell = make_shell(host)
     _, impatient, patient = await asyncio.gather(
