@@ -5,7 +5,7 @@ import subprocess
 import sys
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -60,16 +60,19 @@ class GeneratedHost:
         return list(Path(f"/proc/{self.pid}/root/proc").glob("[0-9]*"))
 
     def count_sockets(self) -> Counter[int]:
-        return Counter(
-            int(process.name)
-            for process in self.list_processes()
-            for link in (process / "fd").iterdir()
-            if str(link.readlink()).startswith("socket:")
-        )
+        counts = Counter[int]()
+        for process in self.list_processes():
+            with suppress(FileNotFoundError, ProcessLookupError):  # a helper of the last visit has just exited
+                links = [str(link.readlink()) for link in (process / "fd").iterdir()]
+                counts.update(int(process.name) for link in links if link.startswith("socket:"))
+        return counts
 
     def run_ss(self, options: str) -> list[str]:
         """The rows of `ss -p` in every namespace. A process name can contain a line break."""
-        pids = {(process / "ns/net").readlink(): process.name for process in self.list_processes()}
+        pids = {}
+        for process in sorted(self.list_processes(), key=lambda process: int(process.name)):
+            with suppress(FileNotFoundError, ProcessLookupError):
+                pids.setdefault((process / "ns/net").readlink(), process.name)
         files = ["/run/netns/empty", *(f"/proc/{pid}/ns/net" for pid in pids.values())]
         text = b"".join(self.execute("nsenter", f"--net={file}", "ss", "-Hnp", *options.split()) for file in files)
         return re.findall(r"(?ms)^\w.*?(?=^\w|\Z)", text.decode())
