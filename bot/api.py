@@ -35,7 +35,7 @@ from bot.core.visit.probe import (
 )
 from bot.core.visit.snapshot import Snapshot
 from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
-from bot.probes._text import (
+from bot.probes._shared.text import (
     REPORT_INACCESSIBLE,
     elapsed_seconds,
     explain_inaccessible,

@@ -56,7 +56,7 @@ def run(checkout: Path, args: Sequence[str]) -> subprocess.CompletedProcess[str]
 
 def test_examples_cover_probes_actions_commands_and_playbooks() -> None:
     directories = {name.rpartition("/")[0] for name in EXAMPLES}
-    assert directories >= {"bot/probes", "bot/actions", "bot/cli/diagnosis", "playbooks"}
+    assert directories >= {"bot/probes/default_ttl", "bot/actions", "bot/cli/diagnosis", "playbooks"}
 
 
 def test_examples_pass_ruff(checkout: Path) -> None:

@@ -59,7 +59,7 @@ from bot.engine.change.offers import MAX_RECORDS, PendingProposals, _offer_key
 from bot.engine.change.propose import proposal_of_record
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import StorePort
-from bot.probes._text import parse_numbers
+from bot.probes._shared.text import parse_numbers
 
 PASSWORD = re.compile(r"(://[^:/@]*:).*(?=@)|([?&]password=)[^&]*")
 T = TypeVar("T")

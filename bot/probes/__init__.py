@@ -1,7 +1,7 @@
-"""Lists all probes. Each module here that defines `PROBE` is one probe.
+"""Lists all probes. Each package here defines one, as `PROBE`.
 
-Probes are found by :func:`catalog` and registered nowhere else. Modules whose name starts with `_` are helpers. Copy
-the example in `docs/contributing/extending.md` for a new one; its test cases go in `tests/probes/cases/NAME`.
+Probes are found by :func:`catalog` and registered nowhere else. Names that start with `_` are not probes. Copy the
+example in `docs/contributing/extending.md` for a new one; its test cases go in `tests/probes/cases/NAME`.
 Plugins add probes through entry points.
 """
 
@@ -89,7 +89,7 @@ def _load_builtin(skipped_names: Container[str] = ()) -> Mapping[str, Probe[Any]
             continue
         probe = import_module(f"{__name__}.{module.name}").PROBE
         if probe.name != module.name:
-            raise ValueError(f"probes/{module.name}.py defines the probe {probe.name!r}: both names must be the same")
+            raise ValueError(f"probes/{module.name} defines the probe {probe.name!r}: both names must be the same")
         probes[probe.name] = probe
     return probes
 

@@ -23,7 +23,7 @@ from bot.core.report.report import Risk
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.revert import inverse_change
-from bot.probes._ssh_connection import SshConnection, SshProcess
+from bot.probes._shared.ssh_connection import SshConnection, SshProcess
 from bot.probes.endpoints import EndpointsFacts
 from bot.probes.forwarding import ForwardingFacts, Router
 from bot.probes.identity import IdentityFacts

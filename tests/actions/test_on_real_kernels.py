@@ -21,7 +21,7 @@ from bot.core.change.host_response import Applied, Confirmed, FailedOnHost, Stal
 from bot.core.visit.probe import Reading
 from bot.core.visit.snapshot import Snapshot
 from bot.probes import qdisc
-from bot.probes._ssh_connection import SshConnection
+from bot.probes._shared.ssh_connection import SshConnection
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts

@@ -13,7 +13,7 @@ from bot.core.change.host_response import Applied, FailedOnHost, Stale
 from bot.core.change.traffic import TRAFFIC_COMMAND
 from bot.core.visit.probe import Reading
 from bot.probes import logins, net_config_full
-from bot.probes._ssh_connection import SshConnection
+from bot.probes._shared.ssh_connection import SshConnection
 from bot.probes.net_config import NetConfigFacts
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.sysctl_net import SysctlFacts

@@ -20,7 +20,8 @@ def test_the_page_lists_exactly_the_exported_names_and_each_exists() -> None:
 
 def test_the_examples_of_the_guide_import_only_the_api_and_each_other() -> None:
     imported = {module for text in EXAMPLES.values() for module in re.findall(r"(?:from|import) (bot\S*)", text)}
-    assert imported - {name.removesuffix(".py").replace("/", ".") for name in EXAMPLES} == {"bot.api"}
+    examples = {name.removesuffix(".py").removesuffix("/__init__").replace("/", ".") for name in EXAMPLES}
+    assert imported - examples == {"bot.api"}
 
 
 def test_the_script_of_the_page_prints_findings(tmp_path: Path) -> None:

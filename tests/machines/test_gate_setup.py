@@ -21,7 +21,7 @@ echo 'admin ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/admin
 NEXT_RELEASE = """
 rm -rf /opt/next; mkdir /opt/next; cp -a /opt/checkout/{bot,playbooks,netdiag_demo} /opt/next; cd /opt/next/bot
 sed -i 's/^__version__ = .*/__version__ = "99.0.0"/' __init__.py
-echo 'function added_later() { return 1 }' >>probes/bonding.gather.awk
+echo 'function added_later() { return 1 }' >>probes/bonding/gather.awk
 sed -i 's/cat "\\/proc\\/$1\\/stat"/cat -- "\\/proc\\/$1\\/stat"/' actions/process_terminate.py
 """
 """A copy of this release with another version, a changed probe and a changed action."""
@@ -141,7 +141,7 @@ def test_two_releases_work_side_by_side_until_the_old_one_is_pruned(controller: 
 
 
 def test_a_plugin_works_once_the_installer_has_run_again(controller: Machine, machine: Machine) -> None:
-    (probe,) = list_blocks("contributing/extending.md", "python", "# bot/probes/default_ttl.py")
+    (probe,) = list_blocks("contributing/extending.md", "python", "# bot/probes/default_ttl/__init__.py")
     (action,) = list_blocks("contributing/extending.md", "python", "# bot/actions/ttl_restore.py")
     (commands,) = list_blocks("gate.md", "python", "commands = ")
     action = action.replace("bot.probes.", "").replace("plan=plan", "plan=plan, commands=commands")

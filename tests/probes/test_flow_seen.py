@@ -63,7 +63,7 @@ def test_names_are_searched_only_in_files_that_every_user_can_read(public_path: 
         (public_path / name).chmod(mode)
     (public_path / "app").chmod(0o755)
     (public_path / "app/private").chmod(0o700)
-    script = UNPRIVILEGED + read_script(flow_seen.__name__, "flow_seen.compare_names.sh").replace(
+    script = UNPRIVILEGED + read_script(flow_seen.__name__, "compare_names.sh").replace(
         '"/etc/$program"', f'"{public_path}/$program"'
     )
     script += "read_settings 0 app; read_settings 0 shadow"

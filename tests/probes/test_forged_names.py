@@ -12,8 +12,8 @@ import pytest
 from bot.core.visit.probe import Reading
 from bot.engine.diagnosis.check_access import SCRIPTS
 from bot.probes import catalog, unix_queues
-from bot.probes._flow import ENTER_FLOW
-from bot.probes._sockets import ADD_HOLDERS, GROUP_SOCKETS
+from bot.probes._shared.flow import ENTER_FLOW
+from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.units import SocketUnit, UnitsFacts
 from tests.probes.forger import visit

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.probes._sockets import GROUP_SOCKETS
+from bot.probes._shared.sockets import GROUP_SOCKETS
 from bot.probes.tcp_retransmits import _PARSE_SOCKETS
 from tests.probes.forger import visit
 from tests.probes.test_forged_names import cgroup, shell, with_cgroup  # noqa: F401 - fixtures

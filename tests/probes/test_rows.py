@@ -8,8 +8,9 @@ from typing import Any
 import pytest
 
 from bot.core.visit.probe import ParseError, Reading
-from bot.probes import _text, qdisc, socket_fds
-from bot.probes._keepalived_files import ParseBudget
+from bot.probes import qdisc, socket_fds
+from bot.probes._shared import text as shared_text
+from bot.probes._shared.keepalived_files import ParseBudget
 from bot.probes.ipvs import tables
 from bot.probes.ipvs.index import ServerGroup
 from bot.probes.ipvs.keepalived import parse_config
@@ -47,15 +48,15 @@ ROWS: list[tuple[Callable[[str], Any], str, Any]] = [
     (_compute_page_size, "6000 1000", 8192),
     (lambda row: parse_memory_holders([row], {}), "holds 1 2 3 4 5 6", ParseError),
     (lambda row: parse_memory_holders([row], {})[0].process, "holds 1 -1 3 4 5 6 7", HIDDEN_PROCESS),
-    (_text.parse_process_start, f"7 (a) b) S{' 0' * 18} 9", (7, "a) b", 9)),
-    (_text.parse_process_stat, f"7 (a) S{' 0' * 18}", ParseError),
-    (_text.parse_process_stat, f"-7 (a) S{' 0' * 19}", ParseError),
-    (_text.parse_hexadecimal, "0x1f", 31),
-    (_text.split_netns, "1 2\nx\n\n", ParseError),
-    (_text.split_netns, "1 2", ParseError),
-    (lambda text: _text.split_by_namespace(text, ""), "in 1\na\nin 2\nb\nin 1\nc\n", {"1": "a\nc", "2": "b"}),
-    (lambda text: _text.split_by_namespace(text, ""), "in x\na\n", ParseError),
-    (lambda text: _text.explain_inaccessible("", list(text), {})[0].count("net:"), "12345", 3),
+    (shared_text.parse_process_start, f"7 (a) b) S{' 0' * 18} 9", (7, "a) b", 9)),
+    (shared_text.parse_process_stat, f"7 (a) S{' 0' * 18}", ParseError),
+    (shared_text.parse_process_stat, f"-7 (a) S{' 0' * 19}", ParseError),
+    (shared_text.parse_hexadecimal, "0x1f", 31),
+    (shared_text.split_netns, "1 2\nx\n\n", ParseError),
+    (shared_text.split_netns, "1 2", ParseError),
+    (lambda text: shared_text.split_by_namespace(text, ""), "in 1\na\nin 2\nb\nin 1\nc\n", {"1": "a\nc", "2": "b"}),
+    (lambda text: shared_text.split_by_namespace(text, ""), "in x\na\n", ParseError),
+    (lambda text: shared_text.explain_inaccessible("", list(text), {})[0].count("net:"), "12345", 3),
 ]
 
 

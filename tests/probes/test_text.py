@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from bot.core.visit.probe import ParseError
 from bot.probes import kernel_tables
-from bot.probes._text import parse_address_row, parse_number, parse_numbers, split_by_namespace
+from bot.probes._shared.text import parse_address_row, parse_number, parse_numbers, split_by_namespace
 
 _WORDS = st.integers(-(2**70), 2**70).map(str) | st.sampled_from(["", "-0", "007", "+5", "1_0", "1,2", "1.5", "\u0661"])
 

@@ -11,8 +11,8 @@ from bot.core.visit.output import collect_quotes
 from bot.core.visit.scripts import read_script
 from bot.core.visit.shell import LIB, MAX_NETNS
 from bot.probes import catalog, certificates, clock, resolver
-from bot.probes._flow import ENTER_FLOW
-from bot.probes._names import RESOLVE
+from bot.probes._shared.flow import ENTER_FLOW
+from bot.probes._shared.names import RESOLVE
 from bot.probes.kube_proxy.services import parse_services
 from bot.probes.netns import Namespace, NetnsFacts
 from tests.probes.forger import visit
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.needs("namespaces", "ss")
 
 # ruff: noqa: F811 - the imported fixture is a parameter
 
-COMPARE_NAMES = read_script("bot.probes", "flow_seen.compare_names.sh")
+COMPARE_NAMES = read_script("bot.probes.flow_seen", "compare_names.sh")
 
 
 def make_namespace(netns: str, pod: str) -> Namespace:

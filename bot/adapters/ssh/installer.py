@@ -26,7 +26,7 @@ from bot.core.visit.unprivileged import LIMITS_PATH
 from bot.engine.diagnosis.check_access import SCRIPTS
 from bot.engine.diagnosis.observe import SUDO_RULE
 from bot.engine.show.topics import TOPIC_PROBES
-from bot.probes._rp_filter_senders import SENDERS
+from bot.probes._shared.rp_filter_senders import SENDERS
 from bot.probes.failing_flows.follow_up import RARE_FAILURES
 from bot.probes.listen_queues import EVERY_LISTENER
 from bot.probes.sysctl_net import widen_probe

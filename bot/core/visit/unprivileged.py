@@ -32,7 +32,7 @@ _FILE_FUNCTIONS = read_script(
     __name__,
     "unprivileged.files.sh",
     DENIED=DENIED_STATUS,
-    OPEN_PINNED=read_script(__name__, "unprivileged.open_pinned.py.txt"),
+    OPEN_PINNED=read_script(__name__, "host/open_pinned.py"),
 )
 UNPRIVILEGED = IDENTIFY_PROCESS + read_script(
     __name__,

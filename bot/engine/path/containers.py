@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from bot.core.path.flow import Flow
 from bot.core.path.kinds import DefectKind
 from bot.engine.path.owners import HOST_NAMESPACE, AddressOwners, NamespaceRef
-from bot.probes._cgroup import SHORT_ID_LENGTH
+from bot.probes._shared.cgroup import SHORT_ID_LENGTH
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Network, OfEngine, PublishedPort
 from bot.probes.container_engine.records import make_label
 from bot.probes.flow_route import FlowContainer, FlowRouteFacts

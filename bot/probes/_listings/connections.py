@@ -6,7 +6,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._listings.processes import PROCESS_FUNCTIONS
 from bot.probes._listings.rows import Parts, define_row_probe
-from bot.probes._text import require_tools
+from bot.probes._shared.text import require_tools
 
 _LISTENING_STATES = ("LISTEN", "UNCONN")
 _RANK_BY_STATE = {"LISTEN": -2, "UNCONN": -1, "ESTAB": 1, "TIME-WAIT": 2}

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from bot.core.report.counts import Row
 from bot.core.visit.scripts import read_script
 from bot.probes._listings.rows import Parts, define_row_probe
-from bot.probes._text import FIND_IP
+from bot.probes._shared.text import FIND_IP
 from bot.probes.net_config.normalize import ADDRESS_ROW, LINK_ROW, LINK_TYPE
 
 _LINK_SETTING = re.compile(

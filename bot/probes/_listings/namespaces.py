@@ -8,7 +8,7 @@ from typing import TypeVar
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import DENIED, Cost, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Unknown
 from bot.core.visit.scripts import read_script
-from bot.probes._text import require_tools
+from bot.probes._shared.text import require_tools
 from bot.probes.netns import NetnsFacts, get_namespaces
 
 TIMEOUT_SECONDS = 60.0

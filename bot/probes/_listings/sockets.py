@@ -9,7 +9,7 @@ from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Reading
 from bot.core.visit.scripts import read_script
 from bot.probes._listings.namespaces import Listing, define_probe, split_namespaces
 from bot.probes._listings.processes import PROCESS_FUNCTIONS, Process, split_processes
-from bot.probes._text import parse_number, parse_numbers
+from bot.probes._shared.text import parse_number, parse_numbers
 
 
 class SocketHolder(Facts):

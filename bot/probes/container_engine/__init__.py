@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from bot.core.visit.probe import DENIED, Cost, Gather, JoinedFacts, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
-from bot.probes._cgroup import SHORT_ID_LENGTH
+from bot.probes._shared.cgroup import SHORT_ID_LENGTH
 from bot.probes.container_engine import records
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Engine
 
@@ -42,7 +42,7 @@ def compose_script(container_paths: str) -> str:
         PICK_VALUES=read_script(__name__, "pick.awk"),
         MARK_LINES=read_script(__name__, "mark_lines.awk"),
         READ_STORAGE=read_script(__name__, "read_storage.sh"),
-        READ_DATABASE=read_script(__name__, "read_database.py.txt"),
+        READ_DATABASE=read_script(__name__, "host/read_database.py"),
     )
 
 

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 from typing import Literal
 
-from bot.probes._cgroup import SHORT_ID_LENGTH
+from bot.probes._shared.cgroup import SHORT_ID_LENGTH
 from bot.probes.container_engine.facts import Attachment, Container, Engine, Network, PublishedPort, Subnet
 
 Record = Mapping[tuple[str, ...], str]

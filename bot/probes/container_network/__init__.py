@@ -16,9 +16,9 @@ from bot.core.firewall.rules import Ruleset
 from bot.core.visit.probe import Cost, Idle, JoinedFacts, ParseError, Probe, Reading, Sampling
 from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
-from bot.probes._filter_rules import define_rule_functions, split_rules
-from bot.probes._sockets import parse_socket_address
-from bot.probes._text import ADDRESS_ROWS, FIND_IP, parse_address_row, require_evidence
+from bot.probes._shared.filter_rules import define_rule_functions, split_rules
+from bot.probes._shared.sockets import parse_socket_address
+from bot.probes._shared.text import ADDRESS_ROWS, FIND_IP, parse_address_row, require_evidence
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Network, PublishedPort
 from bot.probes.container_network.facts import Bridge, ContainerNetworkFacts, Port, Publisher
 from bot.probes.netns import get_engines, get_namespaces

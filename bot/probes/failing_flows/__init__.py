@@ -11,8 +11,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from bot.core.path.internal import is_internal
 from bot.core.text import format_first_names
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
-from bot.probes._sockets import SocketGroup, parse_socket_address
-from bot.probes._text import explain_inaccessible, get_known_facts, require_evidence, split_inaccessible
+from bot.probes._shared.sockets import SocketGroup, parse_socket_address
+from bot.probes._shared.text import explain_inaccessible, get_known_facts, require_evidence, split_inaccessible
 from bot.probes.failing_flows.facts import (
     ClosingServer,
     FailingFlow,

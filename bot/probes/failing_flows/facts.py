@@ -7,8 +7,8 @@ from pydantic import Field, computed_field
 from bot.core.text import format_count
 from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, PartialFacts
 from bot.core.visit.units import Bytes, Milliseconds, PerSecond, Seconds
-from bot.probes._derived import DerivedFacts
-from bot.probes._flow_labels import format_endpoint
+from bot.probes._shared.derived import DerivedFacts
+from bot.probes._shared.flow_labels import format_endpoint
 
 _DNS_PORT = 53
 _OUTCOME_BY_KIND = {"dns": "unanswered", "half-open": "stuck half-open", "unroutable": "dropped with no route back"}

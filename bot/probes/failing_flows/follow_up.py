@@ -11,8 +11,8 @@ from bot.core.path.internal import is_internal
 from bot.core.visit.probe import JoinedFacts, NoEvidence, Reading, Sampling
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
-from bot.probes._sockets import parse_ip
-from bot.probes._text import require_evidence
+from bot.probes._shared.sockets import parse_ip
+from bot.probes._shared.text import require_evidence
 from bot.probes.failing_flows import PROBE
 from bot.probes.failing_flows.facts import FailingFlow, FailingFlowsFacts
 from bot.probes.failing_flows.outages import format_destination, list_closed_ports, list_working, mark_total_failure

@@ -7,7 +7,7 @@ from typing import Any
 from bot.core.text import sanitize_text
 from bot.core.visit.quotes import MAX_LOG_NAME_LENGTH
 from bot.core.visit.unprivileged import split_not_read
-from bot.probes._logs import are_logs_denied
+from bot.probes._shared.logs import are_logs_denied
 from bot.probes.failing_flows.facts import LoggedLimit
 
 IDLE_REASON = "the logs were not searched, because the host is idle"

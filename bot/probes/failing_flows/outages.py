@@ -6,7 +6,7 @@ from ipaddress import ip_address
 
 from bot.core.path.internal import is_internal
 from bot.core.visit.probe import JoinedFacts
-from bot.probes._text import get_known_facts
+from bot.probes._shared.text import get_known_facts
 from bot.probes.failing_flows.facts import FailingFlow
 from bot.probes.failing_flows.place import NamespaceScope
 from bot.probes.failing_flows.rows import NamespaceRows, ObservedPackets

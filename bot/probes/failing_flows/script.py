@@ -5,11 +5,11 @@ from collections.abc import Iterable
 from bot.core.visit.probe import Gather
 from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
-from bot.probes._conntrack import LIST_CONNTRACK
-from bot.probes._flow import HEX_ADDRESS
-from bot.probes._logs import LOG_FUNCTIONS, LOG_VALUES
-from bot.probes._sockets import ADD_HOLDERS, GROUP_SOCKETS
-from bot.probes._text import REPORT_INACCESSIBLE, require_tools
+from bot.probes._shared.conntrack import LIST_CONNTRACK
+from bot.probes._shared.flow import HEX_ADDRESS
+from bot.probes._shared.logs import LOG_FUNCTIONS, LOG_VALUES
+from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS
+from bot.probes._shared.text import REPORT_INACCESSIBLE, require_tools
 from bot.probes.failing_flows.phrases import PHRASES, SERVICES
 
 GATHER = Gather(
@@ -80,7 +80,7 @@ FLOW_FUNCTIONS = (
         "watch.sh",
         MAX_LISTENING=8,
         GROUP_SOCKETS=GROUP_SOCKETS,
-        LISTEN_FOR_ERRORS=read_script(__name__, "listen_for_errors.py.txt"),
+        LISTEN_FOR_ERRORS=read_script(__name__, "host/listen_for_errors.py"),
     )
 )
 """Shell functions. They need those of `UNPRIVILEGED`."""

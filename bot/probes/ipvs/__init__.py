@@ -18,7 +18,7 @@ from bot.core.visit.probe import (
     Scope,
 )
 from bot.core.visit.unprivileged import split_not_read
-from bot.probes._text import explain_inaccessible, require_evidence, split_inaccessible
+from bot.probes._shared.text import explain_inaccessible, require_evidence, split_inaccessible
 from bot.probes.ipvs import tables as _ipvs
 from bot.probes.ipvs.facts import IpvsFacts, LeftFlows, Members, RealServer, Service, Table
 from bot.probes.ipvs.index import ReadingsIndex

@@ -9,8 +9,8 @@ from bot.core.visit.probe import (
     Tally,
 )
 from bot.core.visit.units import PerSecond, Seconds
-from bot.probes._derived import DerivedFacts
-from bot.probes._text import InNamespace
+from bot.probes._shared.derived import DerivedFacts
+from bot.probes._shared.text import InNamespace
 
 
 class RealServer(InNamespace, DerivedFacts):

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import ParseError
-from bot.probes._text import parse_number, parse_process_lines, split_netns
+from bot.probes._shared.text import parse_number, parse_process_lines, split_netns
 from bot.probes.ipvs import tables as _ipvs
 
 ServerKey = tuple[int, str, str]

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from bot.core.visit.probe import ParseError
-from bot.probes._text import format_socket, parse_number
+from bot.probes._shared.text import format_socket, parse_number
 
 FORWARDING_METHODS = ("Masq", "Route", "Tunnel", "Local", "FullNat")
 PROTOCOLS = {"TCP": "tcp", "UDP": "udp", "SCTP": "sctp"}

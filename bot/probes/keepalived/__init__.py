@@ -22,9 +22,9 @@ from bot.core.visit.probe import (
 )
 from bot.core.visit.units import ClockTicks, Seconds, Share
 from bot.core.visit.unprivileged import split_not_read
-from bot.probes._cgroup import parse_cgroup
-from bot.probes._keepalived_files import ParseBudget
-from bot.probes._text import InNamespace, elapsed_seconds, parse_number, parse_start_time, require_evidence
+from bot.probes._shared.cgroup import parse_cgroup
+from bot.probes._shared.keepalived_files import ParseBudget
+from bot.probes._shared.text import InNamespace, elapsed_seconds, parse_number, parse_start_time, require_evidence
 from bot.probes.keepalived.config import STANDARD_GROUPS, VirtualRouter, parse_routers
 from bot.probes.keepalived.reading import (
     KeepalivedReading,

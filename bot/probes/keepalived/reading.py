@@ -7,7 +7,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
 from bot.core.visit.probe import ParseError
-from bot.probes._text import parse_address_row, parse_number, parse_process_lines, parse_process_stat, parse_start_time
+from bot.probes._shared.text import (
+    parse_address_row,
+    parse_number,
+    parse_process_lines,
+    parse_process_stat,
+    parse_start_time,
+)
 
 
 @dataclass(slots=True)

@@ -18,8 +18,8 @@ from bot.core.visit.probe import (
 )
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
-from bot.probes._logs import LOG_FUNCTIONS, LOG_VALUES, require_logs
-from bot.probes._text import get_known_facts, parse_number, require_evidence
+from bot.probes._shared.logs import LOG_FUNCTIONS, LOG_VALUES, require_logs
+from bot.probes._shared.text import get_known_facts, parse_number, require_evidence
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance, VrrpRouter
 from bot.probes.keepalived_log.events import (
     HORIZON_SECONDS,

@@ -3,9 +3,9 @@
 from bot.core.visit.probe import SAMPLES, Gather
 from bot.core.visit.records import READ_RECORDS, RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
-from bot.probes._server import PRINT_SERVER_CONFIG
-from bot.probes._sockets import REMOVE_NAMES
-from bot.probes._text import REPORT_INACCESSIBLE, require_tools
+from bot.probes._shared.server import PRINT_SERVER_CONFIG
+from bot.probes._shared.sockets import REMOVE_NAMES
+from bot.probes._shared.text import REPORT_INACCESSIBLE, require_tools
 
 MAX_IGNORED_CONNECTIONS = 12
 """A namespace without drops is skipped if it has at most this many connections. Backlogs below 16 are small by design,

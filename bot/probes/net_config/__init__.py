@@ -14,7 +14,7 @@ from pydantic import Field
 from bot.core.visit.probe import Cost, Facts, JoinedFacts, ParseError, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import NOBODY, UNUSED_GROUP
-from bot.probes._text import FIND_IP, FIND_RULE_SAVERS, require_evidence, require_tools
+from bot.probes._shared.text import FIND_IP, FIND_RULE_SAVERS, require_evidence, require_tools
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.net_config.normalize import (
     OFFLOADS,

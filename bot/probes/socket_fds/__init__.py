@@ -18,10 +18,16 @@ from pydantic import computed_field
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import DENIED, Cost, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Tally
 from bot.core.visit.units import ClockTicks, Seconds
-from bot.probes._cgroup import parse_cgroup
-from bot.probes._owner import Owner, describe_owner
-from bot.probes._text import get_known_facts, parse_number, parse_process_files, parse_process_lines, require_evidence
-from bot.probes._workload import InWorkload, describe_workload
+from bot.probes._shared.cgroup import parse_cgroup
+from bot.probes._shared.owner import Owner, describe_owner
+from bot.probes._shared.text import (
+    get_known_facts,
+    parse_number,
+    parse_process_files,
+    parse_process_lines,
+    require_evidence,
+)
+from bot.probes._shared.workload import InWorkload, describe_workload
 from bot.probes.netns import NetnsFacts
 from bot.probes.socket_fds.script import GATHER, LARGE_FD_COUNT, SCRIPT
 from bot.probes.units import UnitsFacts, survives_restart

@@ -5,8 +5,8 @@ from bot.core.visit.probe import Gather
 from bot.core.visit.records import READ_RECORDS
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
-from bot.probes._sockets import TCP_STATE
-from bot.probes._text import LIST_DESCRIPTORS, STAT_LINES, require_tools
+from bot.probes._shared.sockets import TCP_STATE
+from bot.probes._shared.text import LIST_DESCRIPTORS, STAT_LINES, require_tools
 
 LARGE_FD_COUNT = 100
 """Descriptor tables above this size are always read, and so are the states of the sockets of a process with more than

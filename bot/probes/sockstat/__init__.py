@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Sampling, Scope
 from bot.core.visit.units import Pages, Seconds
-from bot.probes._text import (
+from bot.probes._shared.text import (
     elapsed_seconds,
     explain_inaccessible,
     get_namespace_id,

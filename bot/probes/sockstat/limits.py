@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from bot.core.visit.probe import Facts, ParseError
 from bot.core.visit.units import Bytes, Pages
-from bot.probes._text import parse_number, require_keys
+from bot.probes._shared.text import parse_number, require_keys
 
 
 class Limits(Facts):

@@ -3,8 +3,8 @@
 from bot.core.visit.probe import Gather
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
-from bot.probes._sockets import ADD_HOLDERS, REMOVE_NAMES
-from bot.probes._text import REPORT_INACCESSIBLE, require_tools
+from bot.probes._shared.sockets import ADD_HOLDERS, REMOVE_NAMES
+from bot.probes._shared.text import REPORT_INACCESSIBLE, require_tools
 
 NEAR_LIMIT_PERCENT = 70
 """The owners of TCP memory are read above this percentage of tcp_mem's pressure threshold."""

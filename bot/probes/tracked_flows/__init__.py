@@ -27,9 +27,9 @@ from bot.core.visit.probe import (
     Sampling,
 )
 from bot.core.visit.units import Seconds
-from bot.probes._filter_rules import parse_routes, split_rules
-from bot.probes._flow_labels import format_endpoint
-from bot.probes._text import parse_number
+from bot.probes._shared.filter_rules import parse_routes, split_rules
+from bot.probes._shared.flow_labels import format_endpoint
+from bot.probes._shared.text import parse_number
 from bot.probes.tracked_flows import released_output
 from bot.probes.tracked_flows.script import GATHER, MAX_GROUPS, SCRIPT
 

@@ -26,10 +26,10 @@ from bot.core.visit.probe import (
 )
 from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
-from bot.probes._derived import DerivedFacts
-from bot.probes._owner import Owner, describe_owner
-from bot.probes._server import PRINT_SERVER_CONFIG, Server, ServerConfigs, describe_server, split_server_configs
-from bot.probes._text import LIST_DESCRIPTORS, InNamespace, get_known_facts, require_evidence, require_tools
+from bot.probes._shared.derived import DerivedFacts
+from bot.probes._shared.owner import Owner, describe_owner
+from bot.probes._shared.server import PRINT_SERVER_CONFIG, Server, ServerConfigs, describe_server, split_server_configs
+from bot.probes._shared.text import LIST_DESCRIPTORS, InNamespace, get_known_facts, require_evidence, require_tools
 from bot.probes.netns import get_namespaces, label_namespaces
 from bot.probes.units import UnitsFacts
 
@@ -155,7 +155,7 @@ PROBE = Probe(
         __name__,
         "watch.sh",
         COUNT_WAITING=_COUNT_WAITING,
-        LIST_LISTENERS=read_script(__name__, "list_listeners.py.txt"),
+        LIST_LISTENERS=read_script(__name__, "host/list_listeners.py"),
         MAX_OWNERS=MAX_OWNERS,
         LAST_SAMPLE=SAMPLES,
     ),

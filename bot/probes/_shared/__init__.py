@@ -1,0 +1,1 @@
+"""Parsers and host scripts that several probes use."""

@@ -1,0 +1,225 @@
+"""Asks the nginx or HAProxy that listens on a port what happened at its backends to one client's requests.
+
+Only fixed words, numbers, and the names and addresses of backends leave the host.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from enum import StrEnum
+from typing import Any
+
+from bot.core.text import sanitize_text
+from bot.core.visit.probe import Cost, Facts, JoinedFacts, NotApplicable, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.program import with_parameters
+from bot.core.visit.scripts import read_script
+from bot.core.visit.units import Seconds
+from bot.core.visit.unprivileged import split_not_read
+from bot.probes._shared.flow import ENTER_FLOW
+from bot.probes._shared.logs import LOG_FUNCTIONS, LOG_VALUES
+from bot.probes._shared.server import Statement, define_config_reader, split_server_configs
+from bot.probes._shared.sockets import ADD_HOLDERS, REMOVE_NAMES
+from bot.probes._shared.text import require_tools
+from bot.probes.failing_flows import script as log_scripts
+
+MAX_ROWS = 200
+
+
+class UpstreamEvent(StrEnum):
+    """Why a proxy got no usable response from its backend."""
+
+    REFUSED = "refused"
+    UNCONNECTED = "unconnected"
+    CONNECT_TIMEOUT = "connect-timeout"
+    NO_SERVER = "no-server"
+    TIMEOUT = "timeout"
+    QUEUE_TIMEOUT = "queue-timeout"
+    RESET = "reset"
+    CLOSED = "closed"
+    ABORTED = "aborted"
+    TLS = "tls"
+    LARGE_HEADER = "large-header"
+    INVALID = "invalid"
+    PASSED_ON = "passed-on"
+
+
+class UpstreamFailure(Facts):
+    """A request that the proxy logged as failed."""
+
+    event: UpstreamEvent
+    """What happened, such as "refused", "reset" or "timeout"; "passed-on" if the backend itself sent the status."""
+    endpoint: str = ""
+    """For nginx: the backend's ADDRESS:PORT, or "unix" for a Unix socket; empty if it chose none."""
+    seconds_ago: Seconds[int] = 0
+    """For nginx: the age of the log line."""
+    client_port: int = 0
+    """For HAProxy: the source port of the request."""
+    pool: str = ""
+    """For HAProxy: the name of the `backend` or `listen` section."""
+    server: str = ""
+    """For HAProxy: the name of the server; empty if it chose none."""
+
+
+class UpstreamServer(Facts):
+    """A `server` line of HAProxy's configuration."""
+
+    pool: str
+    """The name of its `backend` or `listen` section."""
+    name: str
+    """Its name."""
+    endpoint: str
+    """Its address or host name with the port, as configured."""
+    timeout: Seconds[float] = 0
+    """The `timeout server` of its section; 0 when unknown."""
+    timeout_at: str = ""
+    """`file:line` of that setting; empty when unknown."""
+
+
+class FlowProxyFacts(PartialFacts):
+    """What the proxy on the port knows about the tested URL."""
+
+    software: str
+    """"nginx" or "haproxy"."""
+    failures: list[UpstreamFailure]
+    """The client's failed requests, newest first. For nginx, only those for the URL's path."""
+    servers: list[UpstreamServer]
+    """HAProxy's servers; empty if its configuration was not read, as in a container."""
+    only_pool: str = ""
+    """The section to which HAProxy sends every request on this port; empty if rules choose one, or when unknown."""
+
+
+_FIND_FAILURES = (
+    LOG_VALUES
+    + log_scripts.READ_LINES
+    + log_scripts.MATCH_AGE
+    + read_script(__name__, "find_failures.awk", MAX_ROWS=MAX_ROWS)
+)
+SCRIPT = (
+    ENTER_FLOW
+    + require_tools("ss", "awk")
+    + LOG_FUNCTIONS
+    + ADD_HOLDERS
+    + read_script(log_scripts.__name__, "read_own_log.sh")
+    + define_config_reader(read_script(__name__, "pick_statements.awk"))
+    + read_script(__name__, "read.sh", FIND_FAILURES=_FIND_FAILURES, REMOVE_NAMES=REMOVE_NAMES)
+)
+
+_EVENT_BY_TERMINATION_STATE = {
+    "SC": UpstreamEvent.UNCONNECTED,
+    "sC": UpstreamEvent.CONNECT_TIMEOUT,
+    "sH": UpstreamEvent.TIMEOUT,
+    "sQ": UpstreamEvent.QUEUE_TIMEOUT,
+    "SH": UpstreamEvent.ABORTED,
+    "PH": UpstreamEvent.INVALID,
+    "--": UpstreamEvent.PASSED_ON,
+}
+_NAME = r"[\w.:-]{1,200}"
+_HEADING = re.compile(r"proxy (nginx|haproxy|other) ([0-9]{1,5})")
+_NGINX_ROW = re.compile(rf"nginx ([0-9]{{1,6}}) ({'|'.join(UpstreamEvent)}) (unix|-|[][0-9a-f:.]{{1,60}})")
+_HAPROXY_ROW = re.compile(rf"haproxy ([0-9]{{1,5}}) (\S\S) ({_NAME}) ({_NAME})", re.ASCII)
+_SECTIONS = ("global", "defaults", "frontend", "backend", "listen", "peers", "resolvers", "ring", "log-forward")
+_DURATION = re.compile(r"timeout server ([0-9]{1,9})(us|ms|s|m|h|d|)")
+_SECONDS_BY_UNIT = {"us": 1e-6, "ms": 1e-3, "": 1e-3, "s": 1, "m": 60, "h": 3600, "d": 86_400}
+
+
+def with_path(probe: Probe[Any], path: str) -> Probe[Any]:
+    """The probe with the path of the URL that was requested."""
+    return with_parameters(probe, logged_path=path)
+
+
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowProxyFacts:
+    """Raises ParseError, or NotApplicable if no known proxy listens on the port."""
+    if readings[-1].text.strip() == "unasked":
+        raise NotApplicable("no connection was specified")
+    text, unseen = split_not_read(readings[-1].text)
+    text, configs = split_server_configs(text)
+    first_line, *rows = text.splitlines() or [""]
+    heading = _HEADING.fullmatch(first_line)
+    if heading is None:
+        raise ParseError(f"expected a proxy, got {first_line[:60]!r}")
+    software, port = heading.groups()
+    if software == "other":
+        raise NotApplicable("neither nginx nor HAProxy is listening on the port")
+    sections = _split_sections(next(iter(configs.values()), ()))
+    return FlowProxyFacts(
+        software=software,
+        failures=[failure for failure in map(_parse_failure, rows) if failure],
+        servers=list(_list_servers(sections)),
+        only_pool=_find_only_pool(sections, port),
+        unseen=unseen,
+    )
+
+
+def _parse_failure(row: str) -> UpstreamFailure | None:
+    """None for a termination state that says nothing about the backend."""
+    if match := _NGINX_ROW.fullmatch(row):
+        age, event, endpoint = match.groups()
+        return UpstreamFailure(event=UpstreamEvent(event), endpoint=endpoint.strip("-"), seconds_ago=int(age))
+    if match := _HAPROXY_ROW.fullmatch(row):
+        port, state, pool, server = match.groups()
+        if state == "SC" and server == "-":
+            return UpstreamFailure(event=UpstreamEvent.NO_SERVER, client_port=int(port), pool=pool)
+        if state not in _EVENT_BY_TERMINATION_STATE:
+            return None
+        event = _EVENT_BY_TERMINATION_STATE[state]
+        return UpstreamFailure(event=event, client_port=int(port), pool=pool, server="" if server == "-" else server)
+    raise ParseError(f"expected a failed request, got {row[:60]!r}")
+
+
+def _split_sections(statements: Sequence[Statement]) -> list[list[Statement]]:
+    """No sections, unless the whole configuration was read and has no conditional blocks."""
+    if Statement("", 0, "files") not in statements or any(statement.text == ".if" for statement in statements):
+        return []
+    sections: list[list[Statement]] = []
+    for statement in statements:
+        if statement.text.partition(" ")[0] in _SECTIONS:
+            sections.append([])
+        if sections and statement.file:
+            sections[-1].append(statement)
+    return [section for section in sections if section]
+
+
+def _list_values(section: Sequence[Statement], keyword: str) -> list[str]:
+    parts = (statement.text.partition(" ") for statement in section)
+    return [sanitize_text(value, 300) for first_word, _, value in parts if first_word == keyword]
+
+
+def _list_servers(sections: Sequence[Sequence[Statement]]) -> Iterator[UpstreamServer]:
+    defaults: Sequence[Statement] = ()
+    for section in sections:
+        kind, _, pool = sanitize_text(section[0].text, 200).partition(" ")
+        if kind == "defaults":
+            defaults = section
+        timeout = 0.0
+        timeout_at = ""
+        for statement in (*defaults, *section):
+            if match := _DURATION.fullmatch(statement.text):
+                timeout = int(match[1]) * _SECONDS_BY_UNIT[match[2]]
+                timeout_at = sanitize_text(f"{statement.file}:{statement.line}", 200)
+        for server in _list_values(section, "server") if kind in ("backend", "listen") else ():
+            name, _, endpoint = server.partition(" ")
+            yield UpstreamServer(pool=pool, name=name, endpoint=endpoint, timeout=timeout, timeout_at=timeout_at)
+
+
+def _find_only_pool(sections: Sequence[Sequence[Statement]], port: str) -> str:
+    frontends = [
+        section for section in sections if any(bind.endswith(f":{port}") for bind in _list_values(section, "bind"))
+    ]
+    if len(frontends) != 1 or _list_values(frontends[0], "use_backend"):
+        return ""
+    [frontend] = frontends
+    pools = [*_list_values(frontend, "listen"), *_list_values(frontend, "default_backend")]
+    return pools[0] if len(pools) == 1 else ""
+
+
+PROBE = Probe(
+    name="flow_proxy",
+    question="What happened to the tested request behind this proxy?",
+    script=SCRIPT,
+    parse=parse,
+    facts=FlowProxyFacts,
+    root=True,
+    cost=Cost.HEAVY,
+    timeout=20.0,
+    max_bytes=1_048_576,
+    runs_alone=True,
+)

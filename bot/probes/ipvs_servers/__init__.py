@@ -1,0 +1,86 @@
+"""Judges whether the real servers that a prune names are in use. It is read only when a prune is being planned.
+
+It watches each server's packet counters for a few seconds, reads all its connection entries, and sends it one test
+connection or datagram.
+"""
+
+import re
+from collections.abc import Iterable, Sequence
+
+from bot.core.change.ipvs_use import JUDGE_USE, Use
+from bot.core.visit.probe import Cost, Facts, JoinedFacts, ParseError, Probe, Reading
+from bot.core.visit.program import with_parameters
+from bot.core.visit.scripts import read_script
+
+PROTOCOL_FLAGS = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
+ENDPOINT = r"([0-9.]+|\[[0-9a-f:.]+\]):[0-9]+"
+
+# `ipvsadm -e` resets every option that it is not given, and `ipvsadm -S` omits the thresholds.
+READ_OPTIONS = (
+    r"""{ ipvsadm -Sn && ipvsadm -Ln "$1" "$2" --thresholds; } | """
+    r"""awk -v kind="$1" -v service="$2" -v server="$3" '
+  $1 == "-a" && $2 == kind && $3 == service && $5 == server { for (k = 6; k <= NF; k++) options = options " " $k; next }
+  $1 == "-a" && $2 == kind && $3 == service && $8 > 0 { others = 1 }
+  $1 == "->" && $2 == server { options = options ($3 ? " -x " $3 : "") ($4 ? " -y " $4 : "") }
+  END { print "others " (others ? "yes" : "no") "," (options == "" ? " absent" : options) }'"""
+)
+"""sh: prints whether another server of the service has weight, and the server's options: "others yes, -m -w 1 -x 9"."""
+
+_TARGET = rf"(host|[0-9]+) ({'|'.join(PROTOCOL_FLAGS.values())}) {ENDPOINT} {ENDPOINT}"
+_LINE = re.compile(
+    rf"(?P<target>{_TARGET}) (?P<use>{'|'.join(Use)}) (?P<count>[0-9]{{1,18}}) (?P<options>[ -~]{{1,200}})"
+)
+
+
+class ServerUse(Facts):
+    """One real server of one virtual service."""
+
+    use: str
+    """In use: "open", "packets", "served", "flows", "pinned", "listening" or "movable". Dead: "unreachable",
+    "refusing", "silent" or "failing". Otherwise "idle"."""
+    count: int
+    """Number of connections, packets, flows or clients behind that verdict."""
+    options: str
+    """Its ipvsadm options: forwarding method, weight, tunnel options and thresholds."""
+
+
+class IpvsServersFacts(Facts):
+    """The real servers that a change names."""
+
+    servers: dict[str, ServerUse]
+    """Servers by namespace, ipvsadm's protocol option, service and address. One that was not read is left out."""
+
+
+def format_target(netns: str, service: str, address: str) -> str:
+    """The key of a server in `IpvsServersFacts.servers`."""
+    endpoint, _, protocol = service.rpartition("/")
+    return f"{netns} {PROTOCOL_FLAGS.get(protocol)} {endpoint} {address}"
+
+
+def build_servers_probe(targets: Iterable[str]) -> Probe[IpvsServersFacts]:
+    valid_targets = [target for target in dict.fromkeys(targets) if re.fullmatch(_TARGET, target)]
+    return with_parameters(PROBE, ipvs_servers=" ".join(valid_targets))
+
+
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IpvsServersFacts:
+    """Raises ParseError."""
+    servers = {}
+    for line in readings[-1].text.splitlines():
+        match = _LINE.fullmatch(line)
+        if match is None:
+            raise ParseError(f"expected a real server and its use, got {line[:60]!r}")
+        servers[match["target"]] = ServerUse(use=match["use"], count=int(match["count"]), options=match["options"])
+    return IpvsServersFacts(servers=servers)
+
+
+PROBE = Probe(
+    name="ipvs_servers",
+    question="Is this IPVS real server in use?",
+    script=read_script(__name__, "test_servers.sh", JUDGE_USE=JUDGE_USE, READ_OPTIONS=READ_OPTIONS),
+    parse=parse,
+    facts=IpvsServersFacts,
+    root=True,
+    cost=Cost.MODERATE,
+    timeout=30.0,
+    runs_alone=True,
+)

@@ -1,0 +1,100 @@
+"""Reads the state of each service, and how it last exited. Sweeps do not run it."""
+
+from collections.abc import Mapping, Sequence
+
+from bot.core.text import sanitize_text
+from bot.core.visit.probe import Cost, Facts, JoinedFacts, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.scripts import read_script
+from bot.core.visit.units import Seconds
+from bot.probes._shared.text import parse_number
+from bot.probes.units import GATHER, UnitsFacts
+from bot.probes.units import PROBE as UNITS_PROBE
+
+STALE_PID_FILE = "stale pid file"
+_KILLED_CODES = ("2", "3")
+"""CLD_KILLED and CLD_DUMPED, with which ExecMainStatus is a signal."""
+
+
+class UnitState(Facts):
+    """One service or socket unit. Without systemd, only its name, state and detail are known."""
+
+    name: str
+    """Its name, such as "nginx.service"."""
+    state: str
+    """ActiveState: "active", "inactive", "failed", "activating" and so on."""
+    detail: str
+    """SubState, such as "running" or "auto-restart". Without systemd, "running" or "stale pid file"."""
+    result: str = ""
+    """Result of its last run: "success", "exit-code", "oom-kill", "timeout" and so on."""
+    last_exit: str = ""
+    """How its main process last ended, unless with status 0: "status 203" or "signal 9"."""
+    restarts: int | None = None
+    """Automatic restarts since it was last started manually; null if systemd does not count them."""
+    enabled: bool | None = None
+    """Whether it is enabled to start at boot; null without systemd."""
+    service_type: str = ""
+    """Its `Type=`, such as "oneshot" or "notify"."""
+    seconds_ago: Seconds[float | None] = None
+    """Time since its state last changed; null if it has not."""
+
+
+class UnitStatesFacts(PartialFacts):
+    """The units that systemd has loaded or, without systemd, the services that have a pid file."""
+
+    units: list[UnitState]
+    """The units, sorted by name."""
+
+
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnitStatesFacts:
+    """Parse one block of properties for each unit. Raises ParseError."""
+    reading = readings[-1]
+    if reading.text.startswith("manager "):
+        return _convert_pid_files(UNITS_PROBE.parse(readings, other_facts))
+    units = []
+    for block in reading.text.strip().split("\n\n"):
+        values = dict(sanitize_text(line, 300).partition("=")[::2] for line in block.split("\n"))
+        if not values.keys() >= {"Id", "ActiveState"}:
+            raise ParseError(f"expected a unit's properties, got {block[:60]!r}")
+        # systemd also loads the names that other units merely refer to.
+        if (values.get("LoadState"), values["ActiveState"]) != ("not-found", "inactive"):
+            units.append(_build_unit(values, reading.uptime))
+    return UnitStatesFacts(units=sorted(units, key=lambda unit: unit.name))
+
+
+def _build_unit(values: Mapping[str, str], uptime: float) -> UnitState:
+    changed_at = parse_number(values.get("StateChangeTimestampMonotonic") or "0") / 1e6
+    status = parse_number(values.get("ExecMainStatus") or "0")
+    status_kind = "signal" if values.get("ExecMainCode") in _KILLED_CODES else "status"
+    return UnitState(
+        name=values["Id"],
+        state=values["ActiveState"],
+        detail=values.get("SubState", ""),
+        result=values.get("Result", ""),
+        last_exit=f"{status_kind} {status}" if status else "",
+        restarts=parse_number(values["NRestarts"]) if values.get("NRestarts") else None,
+        enabled=values.get("UnitFileState") == "enabled",
+        service_type=values.get("Type", ""),
+        seconds_ago=round(max(uptime - changed_at, 0.0), 1) if changed_at else None,
+    )
+
+
+def _convert_pid_files(services: UnitsFacts) -> UnitStatesFacts:
+    units = [
+        UnitState(name=name, state="active", detail="running")
+        if unit.active
+        else UnitState(name=name, state="inactive", detail=STALE_PID_FILE)
+        for name, unit in sorted(services.units.items())
+    ]
+    return UnitStatesFacts(units=units, unseen=services.unseen)
+
+
+PROBE = Probe(
+    name="unit_states",
+    question="Which services have failed or stopped?",
+    script=read_script(__name__, "list.sh", FIND_MANAGER=GATHER.extra_script) + UNITS_PROBE.script,
+    parse=parse,
+    facts=UnitStatesFacts,
+    cost=Cost.MODERATE,
+    timeout=10.0,
+    max_bytes=1_048_576,
+)
