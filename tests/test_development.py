@@ -11,10 +11,7 @@ from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).parents[1]
-GUIDE = "".join(page.read_text("utf-8") for page in sorted(ROOT.glob("docs/contributing/*.md")))
-EXAMPLES = dict(re.findall(r"```\w+\n# (\S+)\n(.*?)```", GUIDE, re.DOTALL))
-"""The files by their path, which is the first line of each block."""
+from tests.support.guide import EXAMPLES, GUIDE, ROOT
 
 HOSTS = "hosts: {here: {transport: local, sudo: false}}\n"
 POLICY = """

@@ -20,3 +20,19 @@ from tests.vocabulary import list_problems
 )
 def test_replaced_words_are_rejected_in_new_definitions(path, source, rejected):
     assert bool(list(list_problems(path, source))) is rejected
+
+
+@pytest.mark.parametrize(
+    ("source", "rejected"),
+    [
+        ("from tests.probes.test_live import NONCE", True),
+        ("from tests.probes import host, test_live as live", True),
+        ("from tests.probes import (\n    host,\n    test_live,\n)", True),
+        ("import tests.probes.test_live", True),
+        ("from .test_live import NONCE", True),
+        ("from tests.probes.live import (NONCE)\ndef test_nonce(): ...", False),
+        ("from aiohttp.test_utils import TestServer", False),
+    ],
+)
+def test_imports_from_test_files_are_rejected(source, rejected):
+    assert bool(list(list_problems("tests/new.py", source))) is rejected

@@ -1,4 +1,7 @@
-"""Rejects identifiers that use a word which docs/contributing/vocabulary.md replaces. `make lint` runs it."""
+"""Checks names. `make lint` runs it.
+
+An identifier uses no word that docs/contributing/vocabulary.md replaces, and a module named `test_*` is never imported.
+"""
 
 import ast
 import re
@@ -56,6 +59,9 @@ RELEASED_NAMES_BY_FILE = {
 }
 """Keys of stored data or JSON, and a keyword that netdiag passes to a program's own `SweepRunner`. Never add to it."""
 
+TEST_IMPORT = re.compile(r"^ *(?:from|import) (?:tests\b|\.)(?:.*|.*\([^)]*)\btest_\w+", re.MULTILINE)
+"""Also matches inside strings, because tests pass programs to other processes."""
+
 
 def list_definitions(source: str) -> Iterator[tuple[int, str]]:
     for node in ast.walk(ast.parse(source)):
@@ -85,6 +91,9 @@ def list_problems(path: str, source: str) -> Iterator[str]:
         for word in split_words(name) & REPLACEMENTS.keys():
             if word != "journal" or not path.startswith(SYSTEMD_DIRECTORIES):
                 yield f'{path}:{line}: {name}: use {REPLACEMENTS[word]} instead of "{word}"'
+    for match in TEST_IMPORT.finditer(source):
+        line = source.count("\n", 0, match.start()) + 1
+        yield f"{path}:{line}: imports from a test file: move the shared code to a helper module or to tests/support"
 
 
 def main() -> int:

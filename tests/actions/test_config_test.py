@@ -10,7 +10,7 @@ from bot.core.change.config_test import TEST_CONFIG_COMMAND
 from bot.core.change.host_response import Applied, FailedOnHost, HostResponse
 from bot.core.visit.probe import Reading
 from bot.probes import unit_details
-from tests.actions.test_restart_by_pid_file import Host, apply
+from tests.actions.pid_file_host import Host, apply
 
 __all__ = ["apply"]
 pytestmark = pytest.mark.needs("root", "service", "nginx", "haproxy", "apache2")

@@ -20,9 +20,9 @@ from bot.core.visit.probe import Reading
 from bot.probes import qdisc
 from bot.probes.links import Link, LinksFacts
 from bot.probes.netns import NetnsFacts
-from tests.actions.test_actions import make_blank_facts, make_namespace
-from tests.actions.test_on_real_kernels import make_plan, make_snapshot
+from tests.actions.real_kernel import make_plan, make_snapshot
 from tests.fakes.host import FileHost
+from tests.support.action_cases import make_blank_facts, make_namespace
 
 pytestmark = pytest.mark.needs("namespaces", "tun")
 

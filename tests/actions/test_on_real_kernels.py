@@ -8,68 +8,33 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from bot import actions
-from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.change.host_response import Applied, Confirmed, FailedOnHost, Stale
 from bot.core.visit.probe import Reading
-from bot.core.visit.snapshot import Snapshot
 from bot.probes import qdisc
-from bot.probes._shared.ssh_connection import SshConnection
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts
 from bot.probes.sysctl_net import SysctlFacts
 from bot.probes.units import Unit, UnitsFacts
+from tests.actions.real_kernel import (
+    NO_SSH_CONNECTION,
+    make_plan,
+    make_snapshot,
+    read_start_time,
+    space,
+)
 from tests.fakes.host import FileHost, wait_until
 
-CATALOG = actions.catalog()
+__all__ = ["space"]
+
 KEY = "net.core.somaxconn"
-NO_SSH_CONNECTION = SshConnection(processes=[], netns="", port=0, peer="", device="")
-"""No connection that these changes could cut."""
 
 pytestmark = pytest.mark.needs("root", "nsenter", "service")
-
-
-def read_start_time(pid: int) -> int:
-    return int(Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2].split()[19])
-
-
-@pytest.fixture
-def space() -> Iterator[Namespace]:
-    yield from open_namespace()
-
-
-def open_namespace() -> Iterator[Namespace]:
-    """A new network namespace with one process in it."""
-    host_netns = os.readlink("/proc/self/ns/net")
-    process = subprocess.Popen(["unshare", "-n", "sleep", "600"])
-    wait_until(lambda: os.readlink(f"/proc/{process.pid}/ns/net") != host_netns, "the namespace")
-    netns_id = os.readlink(f"/proc/{process.pid}/ns/net").strip("net:[]")
-    yield Namespace(
-        id=netns_id, host=False, pid=process.pid, start_time=read_start_time(process.pid), process="sleep", processes=1,
-        container="", container_runtime="", pod="", unit="", label="shop",
-    )  # fmt: skip
-    process.kill()
-    process.wait()
-
-
-def make_snapshot(**facts: Any) -> Snapshot:
-    outcomes = {name: (read_somaxconn,) for name, read_somaxconn in facts.items()}
-    return Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "SHA256:abc", outcomes)
-
-
-def make_plan(name: str, params: dict[str, Any], visit: Snapshot) -> Plan:
-    action = CATALOG[name]
-    plan = action.plan(action.params.model_validate(params), visit)
-    assert not isinstance(plan, Refused), plan.reason
-    return plan
 
 
 def plan_sysctl_increase(space: Namespace, old: str, new: str = "4321") -> Plan:

@@ -17,8 +17,8 @@ from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.visit.probe import Reading
 from bot.probes import sysctl_boot
-from tests.actions.test_actions import make_snapshot
 from tests.shells import EACH_SHELL_NAME, SHELLS
+from tests.support.action_cases import make_snapshot
 
 KEY = "net.core.somaxconn"
 NETDIAG_DROP_IN = f"/etc/sysctl.d/zz-netdiag-{KEY}.conf"

@@ -8,7 +8,7 @@ from bot.actions._sysctl_namespaces import describe_other_values
 from bot.core.visit.probe import Unknown
 from bot.probes._listings.sysctls import NamespaceSysctls, SysctlListing
 from bot.probes.sysctl_net import SysctlFacts
-from tests.actions.test_actions import NETNS_FACTS, make_snapshot
+from tests.support.action_cases import NETNS_FACTS, make_snapshot
 
 HOST, POD = sorted(NETNS_FACTS.namespaces.values(), key=lambda namespace: not namespace.host)
 SOMAXCONN = "net.core.somaxconn"

@@ -13,8 +13,8 @@ from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.change.host_response import Applied, FailedOnHost, HostResponse
 from bot.probes.netns import Namespace
-from tests.actions.test_on_real_kernels import NO_SSH_CONNECTION, open_namespace, space
-from tests.actions.test_routes_on_real_kernels import plan_action, read_logins, read_net_config, run_in_netns
+from tests.actions.real_kernel import NO_SSH_CONNECTION, open_namespace, space
+from tests.actions.routed_host import plan_action, read_logins, read_net_config, run_in_netns
 from tests.fakes.host import FileHost, wait_until
 from tests.shells import SHELLS
 

@@ -26,11 +26,11 @@ from bot.core.errors import ConfigError, RequestError
 from bot.engine.assistant.operations import OPERATIONS
 from bot.engine.assistant.service import RateLimitExceeded, parse_arguments
 from bot.settings import load_settings
-from tests.adapters.http.test_api import RULES, post
+from tests.adapters.http.client import RULES, post
 from tests.adapters.store.databases import DATABASE_KINDS, open_empty_store
-from tests.engine.assistant.test_service import ALICE, make_service
 from tests.fakes.clock import FakeClock
 from tests.fakes.fleet import FakeFleet
+from tests.support.assistant import ALICE, make_service
 
 
 @pytest.mark.parametrize("kind", DATABASE_KINDS)

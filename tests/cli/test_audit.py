@@ -17,6 +17,7 @@ from bot.core.change.audit_rows import AuditActivity, AuditRow
 from bot.core.errors import RequestError
 from tests import phrases
 from tests.adapters.store.databases import fill_once
+from tests.cli.audit_logs import append_entries, write_log
 from tests.cli.conftest import Netdiag
 from tests.fakes.approval import ALICE, POLICY, make_slack_account
 from tests.fakes.changes import ChangeHarness
@@ -28,23 +29,6 @@ from tests.fakes.store import EPOCH
 def state(tmp_path: Path) -> Path:
     """A log of six entries. A text in one of them contains characters that some programs treat as line breaks."""
     return write_log(tmp_path / "state")
-
-
-async def append_entries(state_dir: Path) -> None:
-    store = await Store.open(state_dir, FakeClock())
-    for number in range(5):
-        data = {"what": f"entry {number}\u2028\x85\x0b{{"}
-        await store.append([AuditEvent("LogRead", "terminal:alice", "2030-05-13T09:00:00Z", data=data)])
-    await store.close()
-
-
-copy_log = fill_once(append_entries)
-
-
-def write_log(state_dir: Path) -> Path:
-    """Add five entries, and create the log if there is none."""
-    asyncio.run(append_entries(state_dir) if state_dir.exists() else copy_log(state_dir))
-    return state_dir
 
 
 def test_intact_log_verifies(netdiag: Netdiag, state: Path) -> None:

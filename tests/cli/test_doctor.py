@@ -15,11 +15,11 @@ from bot.core.change.kill_switch import KILL_SWITCH_KEY, KillSwitch
 from bot.core.people import explain_unknown_person
 from bot.engine.maintenance import DUE_TASKS_KEY
 from tests import phrases
-from tests.adapters.store.test_store_failures import TAMPERING, edit_database
+from tests.cli.audit_logs import write_log
 from tests.cli.conftest import Netdiag
-from tests.cli.test_audit import write_log
 from tests.fakes.clock import FakeClock
 from tests.fakes.permissions import become_nobody, make_world_readable
+from tests.support.damaged_store import TAMPERING, edit_database
 
 POLICY = """\
 people: {alice: {terminal: alice}}

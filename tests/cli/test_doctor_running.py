@@ -33,9 +33,9 @@ from bot.engine.change.worker import HEARTBEAT_KEY
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack
 from tests import phrases
-from tests.adapters.http.test_serving import start_bot
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
+from tests.support.running_bot import start_bot
 
 
 async def run_bot_checks(settings: Settings) -> Mapping[str, DoctorFinding]:

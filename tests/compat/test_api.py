@@ -4,9 +4,9 @@ import re
 from pathlib import Path
 
 from bot import api
+from tests.compat.interpreter import run_python
 from tests.compat.public_names import list_names
-from tests.compat.test_programs import run_python
-from tests.test_development import EXAMPLES, ROOT
+from tests.support.guide import EXAMPLES, ROOT
 
 PAGE = (ROOT / "docs" / "reference" / "python-api.md").read_text("utf-8")
 EXPORTED = vars(api)["__all__"]  # the attribute also has the deprecated names

@@ -9,7 +9,7 @@ from bot.adapters.files.playbooks.directories import find_packaged_playbooks
 from bot.adapters.files.playbooks.load import read_specs
 from bot.core.playbook.lint import check_playbook
 from bot.core.playbook.shadowing import find_plugin_names, remove_shadowed
-from tests.compat.test_programs import run_python
+from tests.compat.interpreter import run_python
 
 PLUGIN = '''
 from bot.core.change.action import Action, Params, Refused

@@ -10,7 +10,7 @@ import pytest
 from bot.compat.protocols import ADDED_METHODS, ADDED_PARAMETERS, complete_implementation
 from bot.core.hosts.host import HostFailure
 from bot.engine.ports.store import FleetHistory
-from tests.compat.test_released_names import VARIABLE, get_new_names, load_released_names
+from tests.compat.released import VARIABLE, get_new_names, load_released_names
 
 
 class PlainHistory:

@@ -8,27 +8,18 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, ViewportSize, expect, sync_playwright
+from playwright.sync_api import Browser, Locator, Page, ViewportSize, expect
 
 from netdiag_demo.fleet.disk import find_python
 from tests import phrases
-from tests.conftest import CHROMIUM_ARGS
 from tests.e2e.conftest import Demo
-from tests.needs import find_browser
+from tests.e2e.story import PHONE, TIMEOUT_MS, await_clients, browser, click_and_confirm, send_command
+
+__all__ = ["browser"]
 
 pytestmark = pytest.mark.needs("browser", "fleet", "ssh")
 
-TIMEOUT_MS = 120_000  # milliseconds: a visit takes its window, a change its confirmation, and the machine may be busy
 VIEWPORT: ViewportSize = {"width": 1440, "height": 1000}
-PHONE: ViewportSize = {"width": 390, "height": 844}
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with sync_playwright() as playwright:
-        chromium = playwright.chromium.launch(executable_path=find_browser(), args=CHROMIUM_ARGS)
-        yield chromium
-        chromium.close()
 
 
 @pytest.fixture
@@ -75,13 +66,6 @@ def act_as(page: Page, name: str) -> None:
     expect(page.get_by_role("radio", name=name)).to_have_attribute("aria-checked", "true")
 
 
-def send_command(page: Page, words: str) -> None:
-    composer = page.get_by_role("textbox", name="Message #netops")
-    composer.fill(words)
-    composer.press("Escape")
-    composer.press("Enter")
-
-
 def thread(page: Page) -> Locator:
     return page.get_by_role("complementary", name="Thread")
 
@@ -97,26 +81,6 @@ def open_card(page: Page) -> Locator:
     pending_card = thread(page).locator("[data-ts]").filter(has=page.get_by_role("button", name="Approve this fix"))
     expect(pending_card).to_have_count(1, timeout=TIMEOUT_MS)
     return thread(page).locator(f"[data-ts='{pending_card.get_attribute('data-ts')}']")
-
-
-def click_and_confirm(page: Page, on: Locator, name: str) -> None:
-    on.get_by_role("button", name=name).click()
-    dialog = page.get_by_role("alertdialog")
-    expect(dialog).to_be_visible()
-    dialog.get_by_role("button").last.click()
-    expect(dialog).to_be_hidden()
-
-
-def await_clients(demo: Demo, *, failing: bool) -> None:
-    """Wait until the demo's terminal reports that nginx's clients are failing, or are all being served."""
-    deadline = time.monotonic() + TIMEOUT_MS / 1000
-    while True:
-        log = (demo.directory / "demo.log").read_text()
-        counts = re.findall(r"([\d,]+) requests served, ([\d,]+) failed", log)
-        if counts and counts[-1][0] != "0" and (counts[-1][1] != "0") == failing:
-            return
-        assert time.monotonic() < deadline, log
-        time.sleep(0.2)
 
 
 def check_details_modal(page: Page, card: Locator) -> None:

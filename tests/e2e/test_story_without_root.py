@@ -26,11 +26,11 @@ from bot.probes import catalog as shipped_probes
 from bot.settings import load_settings
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests import phrases
-from tests.adapters.slack.test_live import actions
 from tests.adapters.ssh.servers import keygen
 from tests.fakes.changes import VALUES_PROBE, ChangeHarness, Row, ValueFacts
 from tests.fakes.host import FileHost
 from tests.status.team import IMPACT, PLAYBOOKS, RECOVERY_TEXT, message_text
+from tests.support.slack_bot import actions
 
 
 @pytest.fixture

@@ -4,12 +4,9 @@ The bot runs in a separate process, and every host is this machine.
 """
 
 import asyncio
-import os
 import shutil
 import signal
-import sys
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -21,8 +18,8 @@ from bot.app import SystemClock
 from bot.core.sweep.run import RunPhase, SweepRun
 from netdiag_demo.slack import LocalSlack
 from netdiag_demo.slack.model import StoredMessage
+from tests.support.sweep_server import ROOT, run_server
 
-ROOT = Path(__file__).parents[2]
 HOSTS_YAML = "hosts: {here: {address: localhost, transport: local, sudo: false}}\n"
 SWEEPS_YAML = """\
 defaults: {{owner: alice, channel: {channel}, quiet: digest}}
@@ -46,31 +43,6 @@ def write_inventory(directory: Path, slack: LocalSlack, when: str) -> Path:
     (directory / "playbooks").mkdir(exist_ok=True)
     shutil.copy(ROOT / "playbooks/clock.yaml", directory / "playbooks")
     return directory
-
-
-@asynccontextmanager
-async def run_server(slack: LocalSlack, directory: Path, window: float) -> AsyncIterator[asyncio.subprocess.Process]:
-    """Start `netdiag serve`, and wait for Slack's hello."""
-    connection_count = slack.connections
-    variables = {
-        "NETDIAG_STATE": str(directory / "state"),
-        "NETDIAG_INVENTORY": str(directory / "inventory"),
-        "NETDIAG_PLAYBOOKS": str(directory / "inventory/playbooks"),
-        "NETDIAG_WINDOW": str(window),
-        "NETDIAG_SLACK_BOT_TOKEN": slack.bot_token,
-        "NETDIAG_SLACK_APP_TOKEN": slack.app_token,
-        "NETDIAG_SLACK_API_URL": slack.api_url,
-    }
-    process = await asyncio.create_subprocess_exec(
-        sys.executable, "-m", "bot", "serve", cwd=ROOT, env={**os.environ, **variables}
-    )
-    try:
-        await slack.wait_until(lambda: slack.connections > connection_count, 60)
-        yield process
-    finally:
-        if process.returncode is None:
-            process.terminate()
-        await process.wait()
 
 
 def channel_messages(slack: LocalSlack) -> list[StoredMessage]:

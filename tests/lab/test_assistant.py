@@ -21,10 +21,10 @@ from netdiag_demo import Fleet
 from netdiag_demo.fleet.inventory_files import write_sweeps
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.adapters.ssh.servers import free_port
-from tests.e2e.test_sweeps import run_server
-from tests.engine.assistant.test_service import strip_host_text
 from tests.fakes.notifications import message_text
 from tests.lab.playbooks import PLAYBOOKS
+from tests.support.assistant import strip_host_text
+from tests.support.sweep_server import run_server
 
 pytestmark = pytest.mark.needs("fleet")
 

@@ -12,7 +12,7 @@ from bot.core.timeline.events import EventKind
 from bot.core.trends.config_changes import ConfigChange
 from netdiag_demo import Fleet
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, get_proposal, open_lab_app
-from tests.lab.test_common_faults import SHELL_HELPERS
+from tests.lab.shell_helpers import SHELL_HELPERS
 
 pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 HOST = "node-1"

@@ -15,7 +15,7 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Finding
 from netdiag_demo import Fleet
 from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
-from tests.lab.test_common_faults import SHELL_HELPERS
+from tests.lab.shell_helpers import SHELL_HELPERS
 
 pytestmark = [
     pytest.mark.needs("fleet"),

@@ -29,6 +29,7 @@ from netdiag_demo.fleet.inventory_files import ADMIN_KEY
 from tests.lab.director import count_responses, read_real_servers
 from tests.lab.footprint import check_that_playbooks_change_nothing
 from tests.lab.playbooks import load_shipped
+from tests.lab.rollback import roll_back
 from tests.lab.session import ALICE, BOB, LabSession, get_finding, open_session
 
 pytestmark = [
@@ -71,13 +72,6 @@ async def hold_connection(fleet: Fleet, port: int) -> AsyncIterator[list[str]]:
         "client-1", ". /etc/netdiag-demo/load.sh; touch /run/held.ask; becomes '! kill -0 $(cat /run/held.pid)'"
     )
     responses += (await fleet.sh("client-1", "cat /run/held.out")).splitlines()
-
-
-async def roll_back(netdiag: LabSession, change: str) -> bool:
-    """Request a rollback, and approve it as another user."""
-    rollback = await netdiag.app.operations.revert(change, AccountStatus(BOB))
-    await netdiag.app.operations.approve(rollback.change.id, AccountStatus(ALICE))
-    return (await netdiag.app.change_service.wait_until_settled(rollback.change.id)).state is ChangeState.DONE
 
 
 async def count_connection_states(fleet: Fleet) -> Counter[str]:

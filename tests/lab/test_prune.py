@@ -17,8 +17,8 @@ from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.people import AccountStatus
 from netdiag_demo import Fleet
+from tests.lab.rollback import roll_back
 from tests.lab.session import ALICE, BOB, LabSession, open_session
-from tests.lab.test_incident_ipvs import roll_back
 
 pytestmark = [
     pytest.mark.needs("fleet:ipvs"),

@@ -11,38 +11,18 @@ from pathlib import Path
 import pytest
 
 from bot.core.gate.requests import PROTOCOL_VERSION
-from tests.core.gate.test_refusals import make_apply_request, set_sysctl
 from tests.machines.controller import Netdiag
-from tests.machines.machine import Machine
-from tests.machines.test_leak_fixes import (
+from tests.machines.gated_host import LIMITS, OPTIONS, RESET_LINK, RULES, SSH, STALL_QDISC, roll_back
+from tests.machines.leaking_server import (
     FIND_LEAKER,
     PORT,
-    approve,
     count_leaked,
     propose_and_approve,
     start_leaking_server,
     unmanaged_start_command,
 )
-
-OPTIONS = "-o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null"
-SSH = f"ssh {OPTIONS}"
-LIMITS = "/etc/netdiag/limits"
-RULES = """
-allow read
-allow sysctl.set host net.core.somaxconn 1024..65535
-allow service.reload host nginx.service
-allow service.restart host nginx.service
-allow link.set host v0
-allow route.add host 198.51.100.0/24
-allow route.replace host 198.51.100.0/24
-allow route.delete host 198.51.100.0/24
-allow rule.add host 100..199
-allow rule.delete host 100..199
-allow qdisc.reset host v0
-allow sockets.kill host close-wait
-allow process.terminate host python3
-allow process.realtime host keepalived
-"""
+from tests.machines.machine import Machine
+from tests.support.gate import make_apply_request, set_sysctl
 
 
 @pytest.fixture(scope="module")
@@ -67,12 +47,6 @@ def netdiag(controller: Machine, machine: Machine) -> Netdiag:
 @pytest.fixture(autouse=True)
 def _limits(machine: Machine, netdiag: Netdiag) -> None:
     machine.write(LIMITS, RULES)
-
-
-def roll_back(netdiag: Netdiag, change: str) -> None:
-    result = netdiag.cli("revert", change)
-    assert result.status == 0, result.text
-    assert approve(netdiag, netdiag.pending()[0]["change"])["state"] == "done"
 
 
 @pytest.mark.parametrize("shell", ["dash", "bash", "busybox"])
@@ -134,18 +108,8 @@ def test_a_change_outside_the_limits_is_not_proposed(machine: Machine, netdiag: 
     assert f"apply {change['change']}: sysctl.set pid=0 net.ipv4.tcp_fin_timeout 30" in log
 
 
-RESET_LINK = """
-ip link del v0 2>/dev/null || :; while ip rule del priority 100 2>/dev/null; do :; done
-ip link add v0 type veth peer name v1; ip link set v0 up; ip link set v1 up; ip address add 198.18.0.1/24 dev v0
-sysctl -qw net.core.somaxconn=128
-"""
 ROUTE = "ip route add 198.51.100.0/24 via 198.18.0.2"
 RULE = "priority=100 src=198.18.0.0/24 table=100"
-STALL_QDISC = """
-tc qdisc add dev v0 root handle 1: tbf rate 8bit burst 1600 limit 100000
-ip neigh add 198.18.0.2 lladdr 02:00:00:00:00:02 dev v0
-for n in $(seq 300); do echo $n >/dev/udp/198.18.0.2/9; done
-"""
 REVERSIBLE_CHANGES = {
     "sysctl.set net.core.somaxconn=4096 persist=true": ("", "sysctl net.core.somaxconn; ls /etc/sysctl.d"),
     "link.set dev=v0 attribute=mtu value=1400": ("", "cat /sys/class/net/v0/mtu"),

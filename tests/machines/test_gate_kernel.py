@@ -7,11 +7,11 @@ import pytest
 
 from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
+from tests.machines.gated_host import LIMITS, RESET_LINK, STALL_QDISC, roll_back
 from tests.machines.guest import Guest
+from tests.machines.leaking_server import propose_and_approve
 from tests.machines.machine import Machine
 from tests.machines.network import DNS_SERVER, SUBNET
-from tests.machines.test_gate import LIMITS, RESET_LINK, STALL_QDISC, roll_back
-from tests.machines.test_leak_fixes import propose_and_approve
 
 VIP = f"{SUBNET}.200"
 UNUSED_ADDRESS = f"{SUBNET}.250"

@@ -6,10 +6,10 @@ import sys
 from collections.abc import Callable
 
 from tests.machines.controller import CHECKOUT, Netdiag, pip
+from tests.machines.gated_host import LIMITS, SSH, roll_back
+from tests.machines.leaking_server import propose_and_approve
 from tests.machines.machine import Machine
 from tests.machines.roots import build_cached
-from tests.machines.test_gate import LIMITS, SSH, roll_back
-from tests.machines.test_leak_fixes import propose_and_approve
 
 ANSIBLE = "ansible-core>=2.16"
 CREATE_ADMIN = """

@@ -6,34 +6,23 @@ from typing import Any
 import pytest
 
 from tests.machines.controller import Netdiag
+from tests.machines.leaking_server import (
+    FIND_LEAKER,
+    LEAKED_SOCKETS,
+    approve,
+    count_leaked,
+    propose_and_approve,
+    start_leaking_server,
+    unmanaged_start_command,
+)
 from tests.machines.machine import Machine
 
-PORT = 9000
-LEAKED_SOCKETS = 300
-LEAKER = f"""
-import signal, socket, sys, time
-if sys.argv[1] == "ignore":
-    signal.signal(signal.SIGTERM, signal.SIG_IGN)
-else:
-    signal.signal(signal.SIGTERM, lambda *_: (time.sleep(int(sys.argv[1])), sys.exit()))
-server, kept = socket.create_server(("", {PORT}), backlog=500), []
-while True:
-    kept.append(server.accept()[0])
-"""
-"""A server that never reads or closes a connection. Its argument is how many seconds it takes to stop, or "ignore"."""
-CLOSING_CLIENTS = f"""
-import socket
-for _ in range({LEAKED_SOCKETS}):
-    with socket.create_connection(("127.0.0.1", {PORT})) as client:
-        client.sendall(bytes(20000))
-"""
 SEND_DATAGRAMS = """
 import socket
 for port in range(1000, 1500):
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as sender:
         sender.sendto(bytes(100), ("198.18.0.2", port))
 """
-FIND_LEAKER = "pgrep -f '^[^ ]*python3 /opt/leaker.py'"
 
 
 @pytest.fixture(scope="module")
@@ -56,35 +45,6 @@ def _stop_units(machine: Machine) -> Iterator[None]:
     machine.run("systemctl stop --no-block 'run-*' crashing || :; systemctl kill -s KILL 'run-*'")
     machine.run(f"kill -KILL $({FIND_LEAKER})")
     machine.wait_until(f"! {FIND_LEAKER}")
-
-
-def start_leaking_server(machine: Machine, start: str) -> str:
-    """Start the leaking server with this command, make it leak, and return its pid."""
-    machine.write("/opt/leaker.py", LEAKER)
-    machine.sh(start)
-    machine.wait_until(f"nsenter -t $({FIND_LEAKER}) -n ss -ltn | grep :{PORT}")
-    pid = machine.sh(FIND_LEAKER)
-    machine.sh(f"nsenter -t {pid} -n python3 -", stdin=CLOSING_CLIENTS)
-    return pid
-
-
-def unmanaged_start_command(stop_behavior: str) -> str:
-    return f"systemd-run --scope setsid -f python3 /opt/leaker.py {stop_behavior} </dev/null >/dev/null 2>&1"
-
-
-def count_leaked(machine: Machine) -> int:
-    return int(machine.sh("ss -Htn state close-wait | wc -l"))
-
-
-def approve(netdiag: Netdiag, change: str) -> dict[str, Any]:
-    result = netdiag.approve(change)
-    return netdiag.approve(change, "carol") if result["state"] == "pending" else result
-
-
-def propose_and_approve(netdiag: Netdiag, *args: str) -> dict[str, Any]:
-    proposal_result = netdiag.cli("propose", "web", *args, "--reason=test")
-    assert proposal_result.status == 0, proposal_result.text
-    return approve(netdiag, netdiag.pending()[0]["change"])
 
 
 def manual_step(report: dict[str, Any], finding: str, step_text: str) -> str:

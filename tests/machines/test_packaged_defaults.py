@@ -8,14 +8,14 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.machines.backlog_servers import Server, find_cause, read_backlog, start_stalling
 from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
 from tests.machines.guest import Guest
+from tests.machines.leaking_server import approve
 from tests.machines.machine import Machine
 from tests.machines.network import SUBNET
-from tests.machines.test_backlog import Server, find_cause, read_backlog, start_stalling
-from tests.machines.test_keepalived_routers import CONFIG, DROP_VRRP, HAS_VIP, Pair, pair  # noqa: F401 - a fixture
-from tests.machines.test_leak_fixes import approve
+from tests.machines.router_pair import CONFIG, DROP_VRRP, HAS_VIP, Pair, pair  # noqa: F401 - a fixture
 
 VIP = f"{SUBNET}.201"
 UNUSED_ADDRESS = f"{SUBNET}.250"

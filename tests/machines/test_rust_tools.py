@@ -3,11 +3,11 @@
 import pytest
 
 from bot.core.change.config_test import TIME_LIMIT_SCRIPT
+from tests.machines.backlog_servers import SERVERS, read_backlog, start_stalling
 from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
+from tests.machines.gated_host import LIMITS, RULES, roll_back
 from tests.machines.machine import Machine
-from tests.machines.test_backlog import SERVERS, read_backlog, start_stalling
-from tests.machines.test_gate import LIMITS, RULES, roll_back
 
 HANGING_SCRIPT = "#!/bin/sh\nsleep 600\n"
 

@@ -10,11 +10,11 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.machines.backlog_servers import SERVERS
 from tests.machines.controller import Netdiag
 from tests.machines.guest import Guest
+from tests.machines.leaking_server import approve
 from tests.machines.machine import Machine
-from tests.machines.test_backlog import SERVERS
-from tests.machines.test_leak_fixes import approve
 
 CLIENTS = r"""
 import resource, socket, sys, time

@@ -5,9 +5,9 @@ import subprocess
 
 import pytest
 
+from tests.machines.backlog_servers import SERVERS, start_stalling
 from tests.machines.clients import clients
 from tests.machines.controller import CHECKOUT
-from tests.machines.test_backlog import SERVERS, start_stalling
 
 COMMITS = {"0.1.0": "75cbd7a", "0.2.0": "f7a91e1f", "0.3.0.dev0": "a801793f"}
 POLICY = """

@@ -18,8 +18,8 @@ from bot.core.diagnosis.checks import PlainFacts, evaluate_check
 from bot.core.playbook.params import bind_parameters
 from bot.core.playbook.playbook import FindingCheck
 from tests import snapshots
+from tests.playbooks.findings import describe_finding, load_check
 from tests.playbooks.shipped import DIRECTORY, PROBES, load_shipped
-from tests.playbooks.test_thresholds import describe_finding, load_check
 
 PATH = Path(__file__).with_name("terms.yaml")
 CASES_BY_FINDING = yaml.load(PATH.read_text(), yaml.CSafeLoader)

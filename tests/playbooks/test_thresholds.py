@@ -16,13 +16,12 @@ import yaml
 from bot.core.cel.expression import Expression
 from bot.core.cel.variables import VariableValues
 from bot.core.diagnosis.checks import CheckedItem, evaluate_items
-from bot.core.playbook.params import bind_parameters
-from bot.core.playbook.playbook import FindingCheck, OfferRule
+from bot.core.playbook.playbook import FindingCheck
 from bot.core.visit.probe import Unknown
-from tests.playbooks.shipped import SPECS, load_shipped
+from tests.playbooks.findings import describe_finding, list_steps, load_check
+from tests.playbooks.shipped import SPECS
 
 CASES_BY_FINDING = yaml.load(Path(__file__).with_name("thresholds.yaml").read_text(), yaml.CSafeLoader)
-PLAYBOOK_BY_FINDING = {finding.id: name for name, spec in SPECS.items() for finding in spec.findings}
 
 NETNS = "ns"
 FACT_PATH_BY_FUNCTION = {
@@ -41,12 +40,6 @@ NUMBER = re.compile(
     """,
     re.VERBOSE,
 )
-
-
-def load_check(finding: str) -> tuple[FindingCheck, Mapping[str, Any]]:
-    """Return a check, and the defaults of its playbook's parameters."""
-    playbook = load_shipped()[PLAYBOOK_BY_FINDING[finding]]
-    return next(check for check in playbook.checks if check.id == finding), bind_parameters(playbook, {})
 
 
 def substitute(value: Any, number: float) -> Any:
@@ -69,30 +62,6 @@ def build_variables(inputs: Mapping[str, Any], number: float) -> dict[str, Any]:
             node = node.setdefault(parent, {})
         node[leaf_key] = substitute(value, number)
     return variables
-
-
-def list_steps(offer: OfferRule | None) -> list[OfferRule]:
-    return [offer, *list_steps(offer.then)] if offer else []
-
-
-def describe_finding(row: CheckedItem) -> Iterator[str]:
-    """Yield the severity and the state of each offered step, as far as the given values decide them."""
-    for severity, condition in row.check.severity_rules:
-        if (truth := condition.evaluate(row.variables)) is not False:
-            yield severity.value if truth is True else "undecided severity"
-            break
-    else:
-        yield row.check.default_severity.value
-    number = 0
-    for offer in row.check.offers:
-        truth = True
-        for step in list_steps(offer):
-            number += 1
-            truth = step.when.evaluate(row.variables) if truth is True and step.when else truth
-            outcomes = [truth, *(condition.evaluate(row.variables) for condition in step.step_conditions)]
-            applies = next((outcome for outcome in outcomes if outcome is not True), True)
-            if not isinstance(applies, Unknown):
-                yield f"offer {number}" if applies else f"no offer {number}"
 
 
 def evaluate(check: FindingCheck, variables: Mapping[str, Any]) -> list[str]:

@@ -11,7 +11,7 @@ from bot.core.visit.output import parse_output
 from bot.core.visit.probe import Unknown
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
-from tests.probes.test_live import NONCE, UNSHARE
+from tests.probes.live import NONCE, UNSHARE
 
 _HELPERS = r"""
 import ctypes, json, os, socket, subprocess, sys, time, traceback

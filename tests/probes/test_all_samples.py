@@ -34,8 +34,7 @@ from bot.probes import (
 from bot.probes._shared.cgroup import Membership, parse_cgroup, parse_mountinfo
 from bot.probes.ipvs import tables as _ipvs
 from bot.probes.keepalived_log.events import parse_events
-from tests.probes.test_samples import SAMPLES
-from tests.probes.test_samples_ipvs import parse_ipvs_table
+from tests.probes.sample_files import SAMPLES, parse_ipvs_table
 
 SAMPLES_BY_KIND: dict[str, dict[str, Any]] = yaml.load(
     (Path(__file__).parent / "samples.yaml").read_text(), yaml.CSafeLoader

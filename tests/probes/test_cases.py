@@ -14,9 +14,8 @@ from hypothesis import strategies as st
 
 from bot.core.visit.probe import Facts, ParseError, Reading, Sampling
 from bot.core.visit.probe_rules import list_probe_problems, list_undocumented_fields
+from tests.probes.case_files import CASES
 from tests.probes.outcomes import PROBES, readings
-
-CASES = sorted((Path(__file__).parent / "cases").glob("*/*.yaml"))
 
 
 def get_by_path(facts: Any, path: str) -> Any:

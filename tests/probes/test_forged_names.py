@@ -1,10 +1,7 @@
 """The name of a file, process, socket or interface cannot add a row to a probe's output, or make it unknown."""
 
-import os
 import re
 import subprocess
-import tempfile
-from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 import pytest
@@ -16,15 +13,13 @@ from bot.probes._shared.flow import ENTER_FLOW
 from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.units import SocketUnit, UnitsFacts
+from tests.probes.cgroups import cgroup, run_inside, shell, with_cgroup
 from tests.probes.forger import visit
-from tests.shells import EACH_AWK, EACH_SHELL
+from tests.shells import EACH_AWK
+
+__all__ = ["cgroup", "shell"]
 
 pytestmark = pytest.mark.needs("namespaces", "ss")
-
-
-@pytest.fixture(params=EACH_SHELL)
-def shell(request: pytest.FixtureRequest) -> Sequence[str]:
-    return request.param
 
 
 FILES_NAMED_LIKE_SOCKETS = r"""
@@ -91,24 +86,6 @@ def test_programs_with_odd_names_and_paths_are_listed(shell) -> None:
     assert names >= {"a-name-of-more-than-15-bytes", "another-name-of-more-than-15"}
     assert {name[:7] for name in names} >= {"a Limit", "b Max x"}
     assert any(name.startswith("c") and ") S 1" in name for name in names)
-
-
-@pytest.fixture
-def cgroup() -> Iterator[Path]:
-    """A new cgroup in the v2 hierarchy, below which a scene may create others."""
-    mounts = (Path("/sys/fs/cgroup"), Path("/sys/fs/cgroup/unified"))
-    cgroup_root = next((path for path in mounts if os.access(path / "cgroup.controllers", os.F_OK)), None)
-    if cgroup_root is None or not os.access(cgroup_root, os.W_OK):
-        pytest.skip("needs a writable cgroup v2 hierarchy")
-    group = Path(tempfile.mkdtemp(prefix="netdiag-test-", dir=cgroup_root))
-    group.chmod(0o755)
-    yield group
-    for directory, _, _ in os.walk(group, topdown=False):
-        os.rmdir(directory)
-
-
-def with_cgroup(group: Path, scenario: str) -> str:
-    return f"CGROUP = {str(group)!r}\n{scenario}"
 
 
 NAMES_LIKE_FIELDS = r"""
@@ -345,16 +322,6 @@ def test_interface_names_of_a_namespace_do_not_change_the_hosts_configuration(sh
     for name in ("net_config", "net_config_full"):
         assert len(result.facts[name].namespaces) == 2
         assert "10.9.9.9" not in str(result.facts[name].namespaces)
-
-
-def run_inside(scenario: str, script: str, shell: Sequence[str], **variables: str) -> str:
-    """Run a probe's script for the namespace of the process `made["pid"]`, which replaces PID in the variables."""
-    launch = f"""
-env = os.environ | {{name: value.replace("PID", str(made["pid"])) for name, value in {variables!r}.items()}}
-done = subprocess.run([*{list(shell)!r}, "-c", {script!r}], env=env, stdout=subprocess.PIPE)
-made["said"] = done.stdout.decode("latin-1")
-"""
-    return str(visit(scenario + launch, ["identity"]).created["said"])
 
 
 def test_an_interface_name_is_no_option_for_grep(shell) -> None:

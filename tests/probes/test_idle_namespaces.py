@@ -14,7 +14,7 @@ from bot.core.visit.output import parse_output, split_sections
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from bot.probes._shared.text import split_idle
-from tests.probes.test_live import NONCE, UNSHARE
+from tests.probes.live import NONCE, UNSHARE
 from tests.shells import EACH_AWK, EACH_SHELL
 
 pytestmark = pytest.mark.needs("namespaces", "ss")

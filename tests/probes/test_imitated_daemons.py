@@ -6,18 +6,11 @@ import pytest
 
 from bot.core.visit.probe import Reading
 from bot.probes import catalog, keepalived, keepalived_log
+from tests.probes.imitated_daemons import DEFINE_START
 from tests.probes.log_host import LogHost
 
 pytestmark = pytest.mark.needs("namespaces")
 
-DEFINE_START = r"""
-# start USER PROGRAM ARGUMENT...: runs a copy of sh that only waits, and adds it to $pid
-start() {
-  [ -e "$2" ] || cp /bin/dash "$2"
-  read -r started < <(as_user "$1" "$2" -c 'echo $$; sleep 100; exit' "${@:3}" 2>&1)
-  pid="${pid:+$pid }$started"
-}
-"""
 MASTER_LINE = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
 
 

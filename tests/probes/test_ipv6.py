@@ -17,7 +17,7 @@ from bot.probes import catalog, tcp_ext
 from bot.probes.keepalived import KeepalivedFacts
 from tests.playbooks.shipped import load_shipped
 from tests.probes import ipv6_host
-from tests.probes.test_live import NONCE, UNSHARE
+from tests.probes.live import NONCE, UNSHARE
 
 pytestmark = pytest.mark.needs("namespaces", "ss")
 

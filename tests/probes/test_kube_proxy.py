@@ -5,8 +5,8 @@ import shlex
 import pytest
 
 from bot.probes import kube_proxy
+from tests.probes.imitated_daemons import DEFINE_START
 from tests.probes.log_host import LogHost
-from tests.probes.test_imitated_daemons import DEFINE_START
 from tests.shells import EACH_SYSTEM
 
 pytestmark = pytest.mark.needs("namespaces")

@@ -18,11 +18,10 @@ from bot.core.visit.recording import dump_recording, load_recording, make_record
 from bot.probes import catalog
 from bot.probes.failing_flows.follow_up import RARE_FAILURES
 from tests.probes import host
+from tests.probes.live import NONCE, UNSHARE
 from tests.shells import EACH_SHELL
 
-NONCE = "0123456789abcdef0123456789abcdef"
 PROBES = with_dependencies(catalog(), catalog())
-UNSHARE = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
 
 
 pytestmark = pytest.mark.needs("namespaces", "ss")

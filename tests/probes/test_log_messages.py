@@ -14,7 +14,7 @@ from bot.probes import kernel_log
 from bot.probes.failing_flows.script import FIND_LIMITS
 from bot.probes.keepalived_log import REDUCE
 from bot.probes.keepalived_log.events import parse_events
-from tests.probes import test_keepalived_log
+from tests.probes import keepalived_logs
 from tests.shells import EACH_AWK_LINE
 
 ERRORS = (
@@ -60,7 +60,7 @@ DESCRIPTIONS = {
 }
 _KERNEL_CASE = yaml.safe_load((Path(__file__).parent / "cases/kernel_log/every-kind.yaml").read_text())
 KERNEL_LINES = [row.split(" ", 3)[3] for row in _KERNEL_CASE["text"].splitlines()[1:]]
-KEEPALIVED_LINES = [line[6:] for text, _ in test_keepalived_log.SCENARIOS.values() for line in text.splitlines()]
+KEEPALIVED_LINES = [line[6:] for text, _ in keepalived_logs.SCENARIOS.values() for line in text.splitlines()]
 STALL_MESSAGES = (
     "chronyd[6]: Forward time jump detected!",
     "kernel: watchdog: BUG: soft lockup - CPU#1 stuck for 23s! [app:7]",
@@ -253,7 +253,7 @@ def test_the_name_of_a_process_cannot_pose_as_a_kernel_message(awk: str) -> None
 )
 def test_a_reduced_keepalived_log_has_the_events_of_the_whole_log(awk: str, stamp: str) -> None:
     lines = [stamp + line for line in KEEPALIVED_LINES]
-    now = test_keepalived_log.NOW
+    now = keepalived_logs.NOW
     events = parse_events(run_awk(awk, REDUCE, lines, kind="shared").splitlines(), now, 0)
     assert len(events) > 40
     assert events == parse_events(lines, now, 0)

@@ -7,8 +7,8 @@ import pytest
 
 from bot.probes._shared.sockets import GROUP_SOCKETS
 from bot.probes.tcp_retransmits import _PARSE_SOCKETS
+from tests.probes.cgroups import cgroup, shell, with_cgroup  # noqa: F401 - fixtures
 from tests.probes.forger import visit
-from tests.probes.test_forged_names import cgroup, shell, with_cgroup  # noqa: F401 - fixtures
 from tests.shells import EACH_AWK
 
 pytestmark = [pytest.mark.needs("namespaces", "ss"), pytest.mark.needs("namespaces", "ss")]

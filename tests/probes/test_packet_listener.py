@@ -10,7 +10,7 @@ import pytest
 from bot.core.visit.scripts import read_script
 from bot.probes.failing_flows.rows import parse_rows
 from bot.probes.failing_flows.script import SCRIPT
-from tests.probes.test_live import UNSHARE
+from tests.probes.live import UNSHARE
 
 pytestmark = pytest.mark.needs("namespaces", "ss")
 

@@ -8,7 +8,7 @@ import pytest
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
-from tests.probes.test_live import NONCE, UNSHARE
+from tests.probes.live import NONCE, UNSHARE
 from tests.shells import EACH_SHELL
 
 pytestmark = pytest.mark.needs("namespaces", "ss")

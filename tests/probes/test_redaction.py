@@ -14,7 +14,8 @@ import yaml
 
 from bot.core.visit.probe import Facts, ParseError, Reading
 from bot.core.visit.recording import Recording, redact_recording
-from tests.probes.test_cases import CASES, PROBES, readings
+from tests.probes.case_files import CASES
+from tests.probes.outcomes import PROBES, readings
 
 REALISTIC_REPLACEMENTS = {
     "192.0.2.": "81.2.69.",

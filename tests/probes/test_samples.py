@@ -1,8 +1,5 @@
 """The parsers read captures of many systems. The tests are skipped when the captures are not available."""
 
-import subprocess
-from pathlib import Path
-
 import pytest
 
 from bot.compat.retired import parse_header_value_pairs
@@ -10,28 +7,9 @@ from bot.core.visit.probe import ParseError
 from bot.probes import kernel_tables, listen_queues, resolver, routes, sockstat, tcp_ext
 from bot.probes._shared.cgroup import parse_cgroup
 from bot.probes.socket_fds import parse_open_file_limit
+from tests.probes.sample_files import SAMPLES, read_sample
 
-HERE = Path(__file__).resolve().parent
-
-
-def _find_samples() -> Path:
-    """Return the directory of the captures: beside the project, or beside the main checkout of a worktree."""
-    argv = ["git", "-C", str(HERE), "rev-parse", "--path-format=absolute", "--git-common-dir"]
-    git_directory = subprocess.run(argv, capture_output=True, text=True, check=False).stdout.strip()
-    parents = [HERE.parents[2], *([Path(git_directory).parents[1]] if git_directory else [])]
-    candidates = [parent / "shared" / "samples" for parent in parents]
-    return next((path for path in candidates if path.is_dir()), candidates[0])
-
-
-SAMPLES = _find_samples()
 pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
-
-
-def read_sample(name: str) -> list[str]:
-    path = SAMPLES / name
-    if not path.exists():
-        pytest.skip(f"no {name} among the captures")
-    return path.read_text(errors="replace").splitlines()
 
 
 SOCKSTAT = {

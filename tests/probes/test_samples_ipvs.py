@@ -8,22 +8,9 @@ import pytest
 from bot.core.visit.probe import ParseError
 from bot.probes import rp_filter
 from bot.probes.ipvs import tables as _ipvs
-from tests.probes.test_samples import SAMPLES, read_sample
+from tests.probes.sample_files import SAMPLES, parse_ipvs_table, read_sample
 
 pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
-
-
-def parse_ipvs_table(rows: list[str]) -> dict[str, list[_ipvs.RealServerRow]]:
-    """Return the real servers by service name. Titles and empty lines are ignored."""
-    servers_by_service: dict[str, list[_ipvs.RealServerRow]] = {}
-    name = ""
-    for row in rows:
-        if row.startswith("  ->") and "RemoteAddress" not in row:
-            servers_by_service[name].append(_ipvs.parse_real_server(row))
-        elif row.startswith(("TCP", "UDP", "FWM")):
-            name = _ipvs.parse_virtual_service(row).name
-            servers_by_service.setdefault(name, [])
-    return servers_by_service
 
 
 TABLES: dict[str, dict[str, list[tuple[Any, ...]]]] = {

@@ -9,7 +9,7 @@ from bot.core.visit.probe import ParseError
 from bot.probes.bonding import parse_bond
 from bot.probes.clock import parse_ntp, parse_timesyncd
 from bot.probes.udp_sockets import parse_address, split_row
-from tests.probes.test_samples import SAMPLES, read_sample
+from tests.probes.sample_files import SAMPLES, read_sample
 
 pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
 

@@ -32,10 +32,10 @@ from bot.probes import keepalived_log
 from bot.probes._shared.keepalived_files import SELECT_LINES
 from bot.probes.keepalived.script import _FILTER
 from tests.playbooks.shipped import DIRECTORY, PROBES, load_shipped
-from tests.probes import test_keepalived_log as logs
+from tests.probes import keepalived_logs as logs
 from tests.probes import unfamiliar
 from tests.probes.forger import _HELPERS
-from tests.probes.test_live import NONCE, UNSHARE
+from tests.probes.live import NONCE, UNSHARE
 from tests.probes.unfamiliar import add_unfamiliar
 
 SEED_COUNT = int(os.environ.get("UNFAMILIAR_SEEDS", "1"))

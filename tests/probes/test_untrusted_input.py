@@ -15,10 +15,10 @@ from bot.probes._shared.flow import ENTER_FLOW
 from bot.probes._shared.names import RESOLVE
 from bot.probes.kube_proxy.services import parse_services
 from bot.probes.netns import Namespace, NetnsFacts
+from tests.probes.cgroups import run_inside, shell  # noqa: F401 - a fixture
 from tests.probes.forger import visit
+from tests.probes.live import NONCE
 from tests.probes.log_host import LogHost
-from tests.probes.test_forged_names import run_inside, shell  # noqa: F401 - a fixture
-from tests.probes.test_live import NONCE
 
 pytestmark = pytest.mark.needs("namespaces", "ss")
 

@@ -16,12 +16,11 @@ from bot.core.report.report import Finding, HostReport, Severity
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.settings import CHECKED_OUT_PLAYBOOKS
 from tests.engine.path.network import Network, network, playbooks
-from tests.engine.path.test_follow import run_step
+from tests.slow.failing_services import perform, prepare
 
 pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(300)]
 
 PLAYBOOK_NAMES = ("traffic", "retransmits", "packet-filter")
-MOUNT_TMPFS = "mount -t tmpfs tmpfs /run; mount -t tmpfs tmpfs /var/log; cd /run\n"
 HAPROXY = """cat >haproxy.cfg <<END
 defaults
   mode tcp
@@ -94,23 +93,6 @@ SCENARIOS = {
         "node: iptables-legacy -I FORWARD -i br0 -o br0 -j ACCEPT", "bridged-frames-filtered", "br0", host="node",
     ),
 }  # fmt: skip
-
-
-async def perform(net: Network, step: str) -> None:
-    target, _, script = step.partition(" ")
-    if not target.endswith("!"):
-        await run_step(net, step)
-        return
-    argv = ["nsenter", "-t", str(net.pids[target[:-1]]), "-n", "-m", "-p", "sh", "-ec", f"cd /run; {script}"]
-    child = await asyncio.create_subprocess_exec(*argv, stdout=asyncio.subprocess.DEVNULL)
-    assert await child.wait() == 0, step
-
-
-async def prepare(net: Network, *steps: str) -> None:
-    for host in net.pids:
-        await perform(net, f"{host}! {MOUNT_TMPFS}mount -t sysfs sysfs /sys")
-    for step in (*steps, "wait 3"):
-        await perform(net, step)
 
 
 async def diagnose(net: Network, name: str) -> HostReport:

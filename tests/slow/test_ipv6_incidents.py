@@ -9,9 +9,7 @@ import pytest
 
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
-from tests.lab import test_incident_memory as memory
-from tests.lab import test_incident_queue as queue
-from tests.lab import test_incident_vrrp as vrrp
+from tests.lab import memory_incident, queue_incident, vrrp_incident
 from tests.lab.app import PEOPLE, LabApp, open_lab_app
 from tests.lab.vrrp_pair import restarted_pair
 from tests.slow.ipv6 import NET, use_ipv6
@@ -31,8 +29,8 @@ async def start_ipv6_lab(part: str, directory: Path, patch: pytest.MonkeyPatch, 
 async def test_stuck_transmit_queue_is_fixed_over_ipv6(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     async with start_ipv6_lab("queue", tmp_path, monkeypatch, 2.0) as lab:
         await lab.fleet.sh("queue-1", "ip -4 address flush dev eth1")
-        await queue.test_stuck_queue_is_detected_reset_and_verified(lab)
-        await queue.test_a_slow_queue_that_moves_is_not_stuck(lab)
+        await queue_incident.check_stuck_queue_is_detected_reset_and_verified(lab)
+        await queue_incident.check_a_slow_queue_that_moves_is_not_stuck(lab)
 
 
 @pytest.mark.needs("fleet:memory")
@@ -41,8 +39,8 @@ async def test_tcp_memory_exhaustion_is_fixed_over_ipv6(tmp_path: Path, monkeypa
         for host in lab.fleet.hosts:
             await lab.fleet.sh(host, "sed -i 's/ 8192 511/& ::/' /etc/default/hoard; service hoard restart")
             await lab.fleet.sh(host, ". /etc/netdiag-demo/load.sh; becomes 'ss -6Hltn sport = :9000 | grep -q .'")
-        await memory.test_memory_pressure_is_reported_and_tcp_mem_is_raised(lab)
-        await memory.test_exhausted_memory_is_traced_to_its_process_and_freed(lab)
+        await memory_incident.check_memory_pressure_is_reported_and_tcp_mem_is_raised(lab)
+        await memory_incident.check_exhausted_memory_is_traced_to_its_process_and_freed(lab)
         async with faults.active_fault(lab.fleet, "tcp-memory-pressure"):
             assert (await lab.fleet.sh("mem-1", "ss -Htn 'sport = :9000'")).count(f"[{NET}239]") > 50
 
@@ -56,4 +54,4 @@ async def test_keepalived_split_brain_is_detected_over_ipv6(tmp_path: Path, monk
             # A new interface or address causes a burst of other IPv6 multicast, which the counters cannot tell apart.
             await faults.inject_fault(lab.fleet, "vrrp-split-brain")
             await asyncio.sleep(30)
-            await vrrp.test_split_brain_is_reported_on_both_masters(lab)
+            await vrrp_incident.check_split_brain_is_reported_on_both_masters(lab)

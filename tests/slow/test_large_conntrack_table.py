@@ -9,7 +9,7 @@ from benchmarks._namespace import ROOT
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from bot.probes.tracked_flows.script import MAX_ENTRIES
-from tests.probes.test_live import NONCE, UNSHARE
+from tests.probes.live import NONCE, UNSHARE
 
 pytestmark = pytest.mark.needs("namespaces", "ss")
 

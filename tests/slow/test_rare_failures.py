@@ -14,8 +14,8 @@ from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.diagnosis.traffic_history import compare_traffic
 from bot.settings import CHECKED_OUT_PLAYBOOKS
 from tests.engine.path.network import Network, network
-from tests.engine.path.test_follow import PUBLIC_CLIENT_SETUP, SERVE
-from tests.slow.test_failing_services import perform, prepare
+from tests.engine.path.scenarios import PUBLIC_CLIENT_SETUP, SERVE
+from tests.slow.failing_services import perform, prepare
 
 pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(400)]
 

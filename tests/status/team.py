@@ -27,9 +27,9 @@ from bot.engine.faults.host_states import read_host_states
 from bot.engine.retry import Backoff
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack, StoredMessage
-from tests.adapters.slack.test_live import actions, make_fast_queue
 from tests.chaos.bot import SkewedClock
 from tests.fakes.changes import VALUES_PROBE, ChangeHarness, load_values_playbook
+from tests.support.slack_bot import actions, make_fast_queue
 
 HOSTS = ("node-1", "node-2", "node-3")
 IMPACT = "shop is serving an old value"

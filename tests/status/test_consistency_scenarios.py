@@ -23,10 +23,10 @@ from bot.core.report.report import Status
 from bot.core.report.request import RunRequest
 from bot.engine.change.offers import propose_offers
 from bot.engine.status import read_related
-from tests.adapters.slack.test_live import actions
 from tests.adapters.store.databases import DATABASE_KINDS, cluster
+from tests.status.consistency import wait_until_consistent
 from tests.status.team import APPROVAL_TTL_SECONDS, HOSTS, IMPACT, RECOVERY_TEXT, TOKEN, Team, message_text, open_team
-from tests.status.test_consistency_property import wait_until_consistent
+from tests.support.slack_bot import actions
 
 ALERTMANAGER = shutil.which("prometheus-alertmanager")
 

@@ -12,28 +12,12 @@ from bot.adapters.chart import layout
 from bot.adapters.chart import text as words
 from bot.core.faults.fault import Fault, FaultStage
 from bot.core.report.report import Severity, Status
-from bot.core.sweep.digest import AffectedHost, Digest, DigestItem, OpenCause, UnknownHosts, UpdateKind
+from bot.core.sweep.digest import OpenCause, UnknownHosts, UpdateKind
 from bot.core.trends.history import HostHistory, MeasureCurve, Point, format_key_scope
-from bot.core.trends.outlook import MovedMeasure, Outlook
+from bot.core.trends.outlook import Outlook
+from tests.adapters.chart.samples import GRID, NOW, C, O, W, make_digest, make_digest_item, make_moved_measure
 
-NOW = datetime(2030, 5, 13, 9, 0, tzinfo=UTC)
 BERLIN = ZoneInfo("Europe/Berlin")
-C, W, U, O = Status.CRITICAL, Status.WARNING, Status.UNKNOWN, Status.OK  # noqa: E741 - rows of a grid
-
-
-def make_digest(grid: dict[str, tuple[Status, ...]], **fields: object) -> Digest:
-    values: dict[str, object] = {"sweep": "s", "due": NOW, "run": "r1", "begun": NOW, "seconds": 1.0, "hosts": {}}
-    return Digest.model_validate(values | {"grid": grid} | fields)
-
-
-def make_digest_item(
-    host: str, title: str, severity: Severity = Severity.CRITICAL, news: UpdateKind = UpdateKind.NEW
-) -> DigestItem:
-    affected_host = AffectedHost(host=host, fingerprint="f", summary="s", since=NOW, severity=severity)
-    return DigestItem(news=news, id="x", playbook="p", title=title, severity=severity, places=(affected_host,))
-
-
-GRID = {"a": (O, O, O), "b": (O, W, W), "c": (O, O, C), "d": (U, U, U), "e": (O, C, O), "f": (O,)}
 
 
 def test_heat_map_sorts_worst_hosts_first_and_pads_new_hosts() -> None:
@@ -111,14 +95,6 @@ def test_any_grid_has_a_layout_and_alt_text_within_the_slack_limit(grid: dict[st
 )
 def test_quantities_are_formatted_with_their_units(value: float, unit: str, expected: str) -> None:
     assert words.format_quantity(value, unit) == expected
-
-
-def make_moved_measure(**fields: object) -> MovedMeasure:
-    values: dict[str, object] = {
-        "host": "node-3", "key": "tcp-sockets", "title": "TCP sockets", "unit": "sockets", "before": 800, "now": 3000,
-        "limit": 4096, "points": ((NOW - timedelta(hours=1), 800), (NOW, 3000)),
-    }  # fmt: skip
-    return MovedMeasure.model_validate(values | fields)
 
 
 def make_outlook(soonest: int | None, latest: int | None) -> Outlook:

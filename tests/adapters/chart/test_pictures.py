@@ -11,7 +11,6 @@ import sys
 import threading
 import warnings
 from datetime import timedelta
-from math import sin
 from pathlib import Path
 
 import pytest
@@ -21,13 +20,21 @@ from bot.core.faults.fault import Fault, FaultStage
 from bot.core.faults.lifecycle import FaultTuning, update_seen_fault
 from bot.core.faults.observation import ObservedFault
 from bot.core.report.report import Severity, Status
-from bot.core.trends.history import HostHistory, MeasureCurve, Point
 from bot.core.trends.outlook import Outlook
 from bot.engine.ports.chat import Picture
-from tests.adapters.chart.test_alt_text import GRID, NOW, make_digest, make_digest_item, make_moved_measure
+from tests.adapters.chart.samples import (
+    GRID,
+    HOSTILE_NAMES,
+    NOW,
+    PASTS,
+    make_digest,
+    make_digest_item,
+    make_fault,
+    make_history,
+    make_moved_measure,
+)
 
 ROOT = Path(__file__).parents[3]
-HOSTILE_NAMES = ("$\\frac{1}{", "<!channel>", "名前\u202e👩\u200d👧", "n\n\x1b[31m", "x" * 300, "")
 
 
 @pytest.fixture(autouse=True)
@@ -108,55 +115,6 @@ async def test_series_with_fewer_than_two_points_is_not_drawn() -> None:
     assert await ChartPainter().draw_digest(make_digest({}), title="Nightly", zone="UTC") == []
 
 
-def make_fault(number: int, stage: FaultStage, *days: float, title: str = "") -> Fault:
-    transition_times = tuple(NOW - timedelta(days=day) for day in days)
-    return Fault(
-        host="node-3", fingerprint=f"f{number}", id="x", playbook="p", severity=list(Severity)[number % 3],
-        title=title, stage=stage, first=transition_times[0], since=transition_times[-1],
-        last=transition_times[-1], changes=transition_times,
-    )  # fmt: skip
-
-
-def make_curve(
-    number: int, *, step: int = 3_600, count: int = 200, limit: float | None = None, title: str = ""
-) -> MeasureCurve:
-    points = tuple(
-        Point(NOW - timedelta(hours=count - n), step, 4, 90 + 10 * sin(n), 120 + n, 100 + n / 2, limit)
-        for n in range(count)
-    )
-    return MeasureCurve(
-        f"k{number}", title or f"Measure {number}", "sockets", points, "netns web/shop" if number % 2 else ""
-    )
-
-
-def make_history(
-    curves: tuple[MeasureCurve, ...] = (), faults: tuple[Fault, ...] = (), host: str = "node-3"
-) -> HostHistory:
-    return HostHistory(host, NOW - timedelta(days=14), NOW, curves, faults)
-
-
-PASTS = {
-    "all": make_history(
-        (make_curve(1, limit=240), make_curve(2), make_curve(3, limit=10**6)),
-        (
-            make_fault(0, FaultStage.OPEN, 9, 7, 2),
-            make_fault(1, FaultStage.RESOLVED, 6, 5),
-            make_fault(2, FaultStage.RESOLVING, 40),
-        ),
-    ),
-    "faults alone": make_history((), (make_fault(0, FaultStage.UNCONFIRMED, 0.01),)),
-    "one visit": make_history((make_curve(1, step=0, count=1),)),
-    "too much": make_history(
-        tuple(map(make_curve, range(30))), tuple(make_fault(n, FaultStage.OPEN, n + 1) for n in range(40))
-    ),
-    "hostile": make_history(
-        tuple(make_curve(n, title=name) for n, name in enumerate(HOSTILE_NAMES)),
-        tuple(make_fault(n, FaultStage.OPEN, 3, title=name) for n, name in enumerate(HOSTILE_NAMES)),
-        HOSTILE_NAMES[2],
-    ),
-}
-
-
 @pytest.mark.parametrize("name", PASTS)
 async def test_a_history_is_one_picture(name: str) -> None:
     picture = await ChartPainter().draw_history(PASTS[name], zone="Europe/Berlin")
@@ -213,7 +171,8 @@ async def test_drawing_stays_serialized_after_a_caller_is_cancelled(
 
 STANDALONE_SCRIPT = """
 import asyncio, sys
-from tests.adapters.chart.test_pictures import PASTS, ChartPainter
+from tests.adapters.chart.samples import PASTS
+from bot.adapters.chart import ChartPainter
 assert "matplotlib" not in sys.modules, "it is imported with the first picture"
 picture = asyncio.run(ChartPainter().draw_history(PASTS["all"], zone="UTC"))
 sys.exit(0 if picture else 1)

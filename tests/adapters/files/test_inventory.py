@@ -11,10 +11,11 @@ from hypothesis import strategies as st
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.files.inventory.ansible_groups import expand_ranges
 from bot.core.errors import ConfigError, RequestError
-from bot.core.hosts.host import Inventory, Transport
+from bot.core.hosts.host import Transport
 from bot.core.hosts.selector import select_hosts
 from bot.core.path.expected import read_expected_paths
 from tests import phrases
+from tests.adapters.files.inventory_files import write_and_load
 
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIPB0Oc0hYvS7wJ8sK5wEo9j7G8iU3fJp0z3m3S2v8b6V"
 
@@ -32,14 +33,6 @@ groups:
 expect:
   ipvs: {{"10.108.152.210:6379/tcp": ["172.26.6.185:6379"]}}
 """
-
-
-def write_and_load(directory: Path, files: Mapping[str, str]) -> Inventory:
-    for name, text in files.items():
-        path = directory / name
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(text)
-    return load_inventory(directory)
 
 
 def load_errors(directory: Path, files: Mapping[str, str]) -> list[str]:

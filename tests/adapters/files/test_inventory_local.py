@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.core.hosts.host import Transport
-from tests.adapters.files.test_inventory import write_and_load
+from tests.adapters.files.inventory_files import write_and_load
 
 LOCAL = "ansible_connection=local"
 APPLIANCE = {"ansible_host": "10.9.0.50", "ansible_connection": "local"}

@@ -1,10 +1,7 @@
 """`/api/v1` on loopback: policy tokens, typed responses, readable errors, and another netdiag as the client."""
 
 import asyncio
-import hashlib
-import io
 from collections.abc import AsyncIterator, Mapping
-from types import MappingProxyType
 from typing import Any
 
 import aiohttp
@@ -16,17 +13,12 @@ from bot.adapters.http import Metrics, api, api_routes, serve_http
 from bot.adapters.http.client import make_bot_client
 from bot.core.assistant.answers import answer_refusal
 from bot.core.change.change_request import NotProposed
-from bot.core.change.policy import AssistantRules
 from bot.core.errors import ConfigError, RequestError
 from bot.engine.assistant.operations import OPERATIONS
 from bot.engine.assistant.service import Caller
-from tests.engine.assistant.test_service import make_service
+from tests.adapters.http.client import RULES, TOKEN, post
 from tests.fakes.fleet import FakeFleet, make_full_queues
-
-TOKEN = "a-token-that-a-portal-has"
-RULES = AssistantRules(
-    requests_per_hour=4, tokens=MappingProxyType({hashlib.sha256(TOKEN.encode()).hexdigest(): ("alice", "portal")})
-)
+from tests.support.assistant import make_service
 
 
 @pytest_asyncio.fixture
@@ -38,16 +30,6 @@ async def base() -> AsyncIterator[str]:
         "127.0.0.1:0", api_routes(assistant_service.find_caller, assistant_service.call_as_json), Metrics()
     ) as port:
         yield f"http://127.0.0.1:{port}"
-
-
-async def post(base: str, name: str, payload: Any = None, token: str = TOKEN) -> tuple[int, Any]:
-    headers = {"Authorization": f"Bearer {token}"} if token else {}
-    if isinstance(payload, bytes):
-        payload = io.BytesIO(payload)  # aiohttp warns about a large body that is not a stream
-    url = f"{base}/api/v1/{name}"
-    body = {} if payload is None else {"data": payload}
-    async with aiohttp.ClientSession(headers=headers) as session, session.post(url, **body) as reply:
-        return reply.status, await reply.json()
 
 
 async def test_api_requires_a_token_and_its_responses_match_the_schema(base: str) -> None:

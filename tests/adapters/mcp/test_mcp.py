@@ -9,8 +9,8 @@ from mcp.client.client import Client
 from bot.adapters.mcp import make_server
 from bot.core.errors import RequestError
 from bot.engine.assistant.operations import OPERATIONS
-from tests.engine.assistant.test_service import ALICE, make_service
 from tests.fakes.fleet import FakeFleet, make_full_queues
+from tests.support.assistant import ALICE, make_service
 
 
 async def test_client_lists_tools_and_gets_typed_results_and_readable_errors() -> None:

@@ -20,9 +20,9 @@ from bot.core.report.request import RunProgress, RunRequest
 from netdiag_demo.slack import LocalSlack, Person, StoredMessage
 from netdiag_demo.slack.seed import PEOPLE
 from tests.adapters.slack.fake_slack import DONE, FakeOperations, make_faulty_host
-from tests.adapters.slack.test_live import MANIFEST, Bot, make_bot, make_fast_queue
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import MANIFEST, Bot, make_bot, make_fast_queue
 
 HANG_TIMEOUT = 100
 """Real seconds after which the burst counts as stuck. The bot's own CPU time does not shrink with `speed`."""

@@ -5,9 +5,9 @@ from collections.abc import AsyncIterator
 import pytest
 
 from netdiag_demo.slack import LocalSlack
-from tests.adapters.slack.test_live import MANIFEST, Bot, make_bot
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import MANIFEST, Bot, make_bot
 
 
 @pytest.fixture

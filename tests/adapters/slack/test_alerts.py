@@ -13,11 +13,11 @@ from bot.engine.change.propose import proposal_of_record
 from bot.engine.ports.chat import MessageLocation
 from tests import phrases
 from tests.adapters.slack.fake_slack import host, make_faulty_host, make_finding, make_report
-from tests.adapters.slack.test_live import Bot, actions
 from tests.fakes.approval import build_change
 from tests.fakes.changes import Killed
 from tests.fakes.notifications import message_text
 from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import Bot, actions
 
 EVENTS = [AuditEvent("ChangeProposed", "alert:net", "2030-05-13T09:00:00Z")]
 IMPACT_HEADLINE = "node-3: nginx is dropping about 40 connections/s."

@@ -5,10 +5,9 @@ import asyncio
 import pytest
 
 from bot.adapters.slack.outbound.unwritable_channels import REASONS, ChannelUse
+from tests.adapters.slack.digests import KEY
 from tests.adapters.slack.fake_slack import SWEEP, make_digest, make_digest_item
-from tests.adapters.slack.test_digest import KEY
-from tests.adapters.slack.test_halt import send_command
-from tests.adapters.slack.test_live import Bot, blocks_json
+from tests.support.slack_bot import Bot, blocks_json, send_command
 
 DIGEST = make_digest(items=(make_digest_item(),))
 

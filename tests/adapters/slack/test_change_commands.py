@@ -10,8 +10,8 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.people import AccountStatus, Actor
 from netdiag_demo.slack import StoredMessage
 from tests.adapters.slack.fake_slack import DONE, host
-from tests.adapters.slack.test_live import Bot, actions, blocks_json, request_diagnosis
 from tests.fakes.notifications import message_text
+from tests.support.slack_bot import Bot, actions, blocks_json, request_diagnosis
 
 ALICE = "slack:T0LOCAL:U0ALICE"
 

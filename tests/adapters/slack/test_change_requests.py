@@ -15,10 +15,10 @@ from bot.blockkit import find_violations
 from bot.core.change.approval import Effect
 from bot.core.change.guide import Target
 from bot.core.people import AccountStatus, Actor
+from tests.adapters.slack.catalogs import CATALOGS
 from tests.adapters.slack.fake_slack import DONE
-from tests.adapters.slack.test_contract import CATALOGS
-from tests.adapters.slack.test_live import ACTIONS, CATALOG, PENDING_ACTIONS, Bot, actions, blocks_json
 from tests.fakes.notifications import message_text
+from tests.support.slack_bot import ACTIONS, CATALOG, PENDING_ACTIONS, Bot, actions, blocks_json
 
 SET_COMMAND = "/netdiag set node-3 net.core.somaxconn=4096 because INC-4711"
 VALUE_FIELD = f"{form.PARAMETER}value"

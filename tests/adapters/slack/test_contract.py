@@ -26,11 +26,12 @@ from bot.engine.ports.operations import SweepList
 from netdiag_demo.slack import LocalSlack
 from netdiag_demo.slack.organization import Organization
 from tests import phrases
-from tests.adapters.slack.test_live import MANIFEST, make_bot, request_diagnosis
+from tests.adapters.slack.catalogs import CATALOGS
 from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import START, FakeClock
 from tests.fakes.hostile_text import find_unescaped_markup
 from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import MANIFEST, make_bot, request_diagnosis
 
 ROOT = Path(__file__).parents[3]
 CONTRACT = ROOT.parent / "shared" / "contract" / "slack"
@@ -177,17 +178,6 @@ async def test_every_argument_of_every_call_is_in_the_reference() -> None:
         assert set(call.args) - documented_args == set(), call.method
         if "chat.post" in call.method or call.method == "chat.update":
             assert call.args.get("text")
-
-
-CATALOGS = {
-    "small": talk.Catalog(hosts=("node-1",), playbooks={"listen-queue": "Accept queues"}),
-    "nothing": talk.Catalog(),
-    "hundreds": talk.Catalog(
-        hosts=tuple(f"node-{n}.{'x' * 200 if n == 7 else 'example'}" for n in range(900)),
-        playbooks={f"playbook-{n}": "t" for n in range(300)},
-    ),
-    "hostile": talk.Catalog(hosts=("<!channel>", "a" * 500), groups=("<@U0BOB>",), playbooks={"*b*": "<!here>"}),
-}
 
 
 @pytest.mark.parametrize("catalog", CATALOGS.values(), ids=CATALOGS)

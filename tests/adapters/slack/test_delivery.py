@@ -12,10 +12,10 @@ from bot.adapters.slack.outbound.throttle import EditThrottle
 from bot.core.report.request import RunProgress
 from netdiag_demo.slack import LocalSlack
 from tests.adapters.slack.burst import burst
-from tests.adapters.slack.test_inbox import ManualClock
-from tests.adapters.slack.test_live import MANIFEST, blocks_json, make_bot
+from tests.adapters.slack.manual_clock import ManualClock
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import MANIFEST, blocks_json, make_bot
 
 
 async def test_burst_from_four_users_loses_and_duplicates_no_messages() -> None:

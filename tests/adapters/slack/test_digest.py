@@ -1,7 +1,6 @@
 """The digest's order, its limits, and the escaping of text from hosts."""
 
 from datetime import timedelta
-from typing import Any
 
 import pytest
 from hypothesis import given, settings
@@ -9,7 +8,6 @@ from hypothesis import strategies as st
 
 from bot.adapters.slack.views import digest as words
 from bot.adapters.slack.views import sweeps as plans
-from bot.adapters.slack.views.blocks import Message
 from bot.adapters.slack.views.forms import silence as hush
 from bot.adapters.slack.views.next_step import EventsSinceDiagnosis
 from bot.adapters.slack.views.verdict import verdict_message
@@ -23,6 +21,7 @@ from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import Pause
 from bot.engine.ports.operations import SweepList, SweepStatus
 from tests import phrases
+from tests.adapters.slack.digests import KEY, message_text
 from tests.adapters.slack.fake_slack import (
     NOW,
     SWEEP,
@@ -37,24 +36,10 @@ from tests.adapters.slack.fake_slack import (
 )
 from tests.adapters.slack.rendered import digest_messages
 from tests.core.sweep.channel import default_fleet, host_report
-from tests.fakes.hostile_text import HOSTILE_TEXTS, find_unescaped_markup, join_runs
+from tests.fakes.hostile_text import HOSTILE_TEXTS, find_unescaped_markup
 from tests.fakes.notifications import notification_problems
 
 NEW_HOSTS = ("node-3", "node-4")
-KEY = "sweep:nightly:2030-05-13T09:00:00Z"
-
-
-def message_text(message: Message) -> str:
-    """Every text of a message, in order."""
-
-    def texts(value: Any) -> str:
-        if isinstance(value, dict):
-            direct_text = value.get("text") if isinstance(value.get("text"), str) else ""
-            child_texts = [texts(part) for key, part in value.items() if key != "text" or not isinstance(part, str)]
-            return " ".join([direct_text or "", *child_texts])
-        return " ".join(texts(part) for part in value) if isinstance(value, list | tuple) else ""
-
-    return " ".join(texts(join_runs(message.blocks)).split())
 
 
 def digest_text(digest: Digest) -> str:

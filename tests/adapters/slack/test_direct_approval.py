@@ -9,12 +9,12 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.people import AccountStatus, Actor
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.adapters.slack.fake_slack import DONE
-from tests.adapters.slack.test_live import APPLIED_ACTIONS, MANIFEST, Bot, actions, request_diagnosis
-from tests.adapters.slack.test_notices import list_dms, make_bot
+from tests.adapters.slack.notices import list_dms, make_bot
 from tests.fakes import approval
 from tests.fakes.clock import FakeClock
 from tests.fakes.notifications import message_text
 from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import APPLIED_ACTIONS, MANIFEST, Bot, actions, request_diagnosis
 
 CHANGE_ID = "c10aaaa"
 

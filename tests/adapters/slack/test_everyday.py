@@ -1,23 +1,18 @@
 """Everyday commands against the whole bot: its real engine and store, recorded hosts, and the local Slack."""
 
-import asyncio
-import shutil
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 
 import pytest
 import pytest_asyncio
 
-from bot.app import App, open_app
-from bot.app.serve import run_bot
+from bot.app import App
 from bot.core.change.approval import create_proposal
-from bot.settings import load_settings
-from netdiag_demo.fleet.inventory_files import write_policy, write_yaml
-from netdiag_demo.fleet.replay import RECORDINGS
 from netdiag_demo.slack import LocalSlack, StoredMessage
-from tests.adapters.slack.test_live import actions, blocks_json
+from tests.adapters.slack.whole_bot import serve_recordings
 from tests.fakes.approval import build_change, make_conditions
 from tests.fakes.notifications import message_text
+from tests.support.slack_bot import actions, blocks_json
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 RECORDING_BY_HOST = {"node-3": "node-3", "node-30": "node-1", "edge-node-3": "node-2"}
@@ -81,31 +76,9 @@ async def diagnose_and_propose(app: App, slack: LocalSlack) -> Workspace:
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def work(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Workspace]:
     home = tmp_path_factory.mktemp("everyday")
-    inventory = shutil.copytree(RECORDINGS, home / "inventory/recordings").parent
-    replay = {"address": "recorded", "transport": "replay"}
-    hosts = {name: replay | {"recording": f"recordings/{file}.yaml"} for name, file in RECORDING_BY_HOST.items()}
-    write_yaml(inventory / "hosts.yaml", {"hosts": hosts})
-    stop = asyncio.Event()
-    ready = asyncio.Event()
-    async with await LocalSlack.start(rates=False) as slack:
-        write_policy(inventory, {name: {"slack": slack.people[name]} for name in ("alice", "bob", "carol")}, "never")
-        slack_settings = {
-            "slack_bot_token": slack.bot_token,
-            "slack_app_token": slack.app_token,
-            "slack_api_url": slack.api_url,
-        }
-        settings = load_settings(
-            {"state": home / "state", "inventory": inventory} | slack_settings, environ={"HOME": str(home)}
-        )
-        async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
-            tasks.create_task(run_bot(app, stop=stop, ready=ready))
-            async with asyncio.timeout(60):
-                await ready.wait()
-            try:
-                yield await diagnose_and_propose(app, slack)
-            finally:
-                stop.set()
-        assert slack.failures == ()
+    async with serve_recordings(home, RECORDING_BY_HOST, ("alice", "bob", "carol")) as (app, slack):
+        yield await diagnose_and_propose(app, slack)
+    assert slack.failures == ()
 
 
 async def test_host_name_pasted_in_bold_targets_only_that_host(work: Workspace) -> None:

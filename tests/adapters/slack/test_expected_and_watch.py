@@ -10,9 +10,9 @@ from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT
 from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.typed_names import ThreadSubject
 from bot.core.errors import RequestError
+from tests.adapters.slack.digests import message_text
 from tests.adapters.slack.fake_slack import FakeSilences, host
-from tests.adapters.slack.test_digest import message_text
-from tests.adapters.slack.test_live import Bot, actions
+from tests.support.slack_bot import Bot, actions
 
 PLAYBOOKS_AND_TARGETS = (("listen-queue",), ("node-3", "node-4"))
 

@@ -6,16 +6,8 @@ from bot.core.change.approval import ChangeState
 from bot.core.people import AccountStatus, Actor
 from netdiag_demo.slack import StoredMessage
 from tests import phrases
-from tests.adapters.slack.test_digest import message_text
-from tests.adapters.slack.test_live import Bot, actions, make_bot, request_diagnosis
-
-
-async def send_command(bot: Bot, person: str, typed: str) -> str:
-    """The answer that the user gets."""
-    initial_count = len(bot.slack.ephemerals(person))
-    await bot.slack.command(person, "#netops", f"/netdiag {typed}")
-    await bot.slack.wait_until(lambda: len(bot.slack.ephemerals(person)) > initial_count)
-    return message_text(bot.slack.ephemerals(person)[-1])
+from tests.adapters.slack.digests import message_text
+from tests.support.slack_bot import Bot, actions, make_bot, request_diagnosis, send_command
 
 
 async def test_halt_needs_one_approver_and_resume_needs_two(bot: Bot) -> None:

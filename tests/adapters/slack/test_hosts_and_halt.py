@@ -15,8 +15,8 @@ from bot.core.hosts.selector import select_hosts
 from bot.core.report.report import Status
 from bot.engine.faults.host_states import HostState, read_host_states
 from bot.engine.ports.store import VisitResults
+from tests.adapters.slack.digests import message_text
 from tests.adapters.slack.fake_slack import host as host_report
-from tests.adapters.slack.test_digest import message_text
 from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import START, FakeClock
 from tests.fakes.history import MemoryHistory

@@ -16,6 +16,7 @@ from bot.core.report.request import RunProgress
 from bot.core.sweep.next_run import LEASE_SECONDS
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import StorePort, StoreUnavailable
+from tests.adapters.slack.manual_clock import ManualClock
 from tests.fakes.clock import START, FakeClock
 from tests.fakes.store import MemoryStore
 
@@ -259,26 +260,6 @@ async def test_job_is_rejected_if_it_cannot_be_stored(store: MemoryStore) -> Non
         await inbox.accept(job())
     store.down = ""
     assert await inbox.accept(job())
-
-
-class ManualClock:
-    """A clock that only the test moves. `sleep` waits for one tick per second."""
-
-    def __init__(self) -> None:
-        self.now = 0.0
-        self._moved = asyncio.Condition()
-
-    async def sleep(self, seconds: float) -> None:
-        end = self.now + seconds
-        async with self._moved:
-            await self._moved.wait_for(lambda: self.now >= end)
-
-    async def advance(self, seconds: float) -> None:
-        async with self._moved:
-            self.now += seconds
-            self._moved.notify_all()
-        for _ in range(10):
-            await asyncio.sleep(0)
 
 
 async def test_progress_is_shown_at_most_once_per_interval_and_the_newest_wins() -> None:

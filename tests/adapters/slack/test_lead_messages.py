@@ -5,10 +5,10 @@ import pytest
 from bot.adapters.slack.views.leads import build_lead_blocks
 from bot.core.report.leads import LeadKind, build_lead
 from bot.core.report.show_request import ShowRequest
+from tests.adapters.slack.digests import message_text
 from tests.adapters.slack.fake_slack import host
-from tests.adapters.slack.test_digest import message_text
-from tests.adapters.slack.test_live import Bot, actions
 from tests.fakes.hostile_text import HOSTILE_TEXTS, find_unescaped_markup
+from tests.support.slack_bot import Bot, actions
 
 
 @pytest.mark.parametrize(("person", "with_leads"), [("alice", True), ("dave", False)])

@@ -2,26 +2,18 @@
 
 import asyncio
 import json
-import re
-import time
-from collections.abc import AsyncIterator, Callable
-from dataclasses import dataclass, replace
-from pathlib import Path
+from collections.abc import AsyncIterator
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
-from bot.actions import catalog as actions_of_netdiag
-from bot.adapters.slack import Catalog, SlackFront, SlackTuning, create_slack_clients
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack import SlackFront, create_slack_clients
 from bot.adapters.slack.outbound.api import PostedMessage
-from bot.adapters.slack.outbound.call_queue import CallQueue
 from bot.adapters.slack.receipts import CardReceipt, RunThread
 from bot.adapters.slack.views.blocks import Message
-from bot.adapters.slack.views.card_progress import WORDINGS
 from bot.blockkit import find_violations
 from bot.core.audit import AuditEvent
-from bot.core.change.action_help import describe_action
 from bot.core.change.approval import (
     ChangeState,
     Effect,
@@ -32,16 +24,14 @@ from bot.core.change.approval import (
     replace_change,
 )
 from bot.core.change.change import LaterStep
-from bot.core.change.change_request import DirectChangeRequest, parse_change_request
 from bot.core.change.sequence import list_steps
-from bot.core.errors import RequestError, Unavailable
-from bot.core.hosts.host import Host, Inventory
+from bot.core.errors import Unavailable
 from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Status
 from bot.engine.change.propose import proposal_of_record
 from bot.engine.ports import value_kinds
 from bot.engine.retry import Backoff
-from netdiag_demo.slack import DeliveryTiming, LocalSlack, StoredMessage
+from netdiag_demo.slack import DeliveryTiming, LocalSlack
 from tests import phrases
 from tests.adapters.slack.fake_slack import DONE, FakeOperations, host, make_faulty_host, make_finding, make_report
 from tests.adapters.ssh.servers import closed_port
@@ -50,117 +40,23 @@ from tests.fakes.clock import FakeClock
 from tests.fakes.hostile_text import join_runs
 from tests.fakes.notifications import message_text
 from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import (
+    APPLIED_ACTIONS,
+    CATALOG,
+    MANIFEST,
+    PENDING_ACTIONS,
+    Bot,
+    actions,
+    blocks_json,
+    deny_with_reason,
+    make_bot,
+    request_diagnosis,
+)
 
-MANIFEST = Path(__file__).parents[3] / "slack-manifest.yaml"
-PENDING_ACTIONS = ["change.approve", "change.deny", "change.details", "change.approve-with-reason"]
-"""The buttons and the menu of a card that waits for a decision."""
 CANCELLABLE_ACTIONS = ["change.details", "change.deny"]
-APPLIED_ACTIONS = ["change.details", "change.revert"]
-INVENTORY = Inventory(
-    hosts={name: Host(name=name, address=f"{name}.example") for name in ("node-1", "node-3", "node-4")},
-    groups={"ingress": ("node-1", "node-3")},
-)
 
 
-def validate_command(command: Command) -> None:
-    """As the application does: the only parameter of a playbook is the port."""
-    if command.word is CommandWord.PROPOSE:
-        change_request = DirectChangeRequest(command.target, "".join(command.playbooks), command.params, command.rest)
-        parse_change_request(actions_of_netdiag(), change_request)
-        return
-    if command.params.keys() - {"port"}:
-        raise RequestError('no parameter "prot"; did you mean "port"?')
-
-
-ACTIONS = {name: describe_action(action) for name, action in actions_of_netdiag().items()}
-CATALOG = Catalog(
-    ("node-1", "node-3"), ("ingress",), {"listen-queue": "Accept queues"}, INVENTORY, validate_command, ACTIONS
-)
 HEALTHY_TEXT = "node-3 is healthy. No problems now; there is no earlier check. All 2 checks ran."
-
-
-@dataclass
-class Bot:
-    front: SlackFront
-    operations: FakeOperations
-    store: MemoryStore
-    clock: FakeClock
-    slack: LocalSlack
-    stop: asyncio.Event
-    task: "asyncio.Task[None] | None" = None
-
-    async def start(self) -> None:
-        ready = asyncio.Event()
-        self.stop = asyncio.Event()
-        self.task = asyncio.get_running_loop().create_task(self.front.run(self.stop, ready))
-        ready_task = asyncio.get_running_loop().create_task(ready.wait())
-        await asyncio.wait({self.task, ready_task}, return_when=asyncio.FIRST_COMPLETED)
-        ready_task.cancel()
-        if self.task.done():
-            self.task.result()
-
-    async def end(self) -> None:
-        self.stop.set()
-        if self.task is not None:
-            await self.task
-
-    async def card(self, change: str) -> StoredMessage:
-        """Wait for the card of a change."""
-        receipt: Any = {}
-        async with asyncio.timeout(60):
-            while not receipt.get("ts"):  # the receipt is stored a moment after the post
-                await asyncio.sleep(0.01)
-                receipt = self.store.memory.get(("card", change), {})
-        return self.slack.message(receipt["channel"], receipt["ts"])
-
-    async def card_where(self, change: str, condition: Callable[[StoredMessage], object]) -> StoredMessage:
-        """Wait until the card of a change meets a condition."""
-        receipt = self.store.memory["card", change]
-        await self.slack.wait_until(lambda: condition(self.slack.message(receipt["channel"], receipt["ts"])))
-        return self.slack.message(receipt["channel"], receipt["ts"])
-
-    async def card_says(self, change: str, words: str) -> StoredMessage:
-        return await self.card_where(change, lambda card: words in blocks_json(card))
-
-    async def card_in(self, change: str, moment: str) -> StoredMessage:
-        """Wait until the card has the heading for this state, such as "expired". `cards.yaml` pins the wording."""
-        host = self.store.records[change].change.host
-        heading_parts = [re.split(r"\{\w+\}", head.replace("{host}", host)) for head in WORDINGS[moment].headings]
-        pattern = "|".join(".+".join(map(re.escape, parts)) for parts in heading_parts)
-        return await self.card_where(change, lambda card: re.match(pattern, card.text))
-
-    async def approved_card(self, change: str) -> StoredMessage:
-        """Wait until the change is approved, and its card names the approvers and no longer offers to approve."""
-        await self.slack.wait_until(lambda: self.store.records[change].state is ChangeState.APPROVED)
-        voters = [vote.person for vote in self.store.records[change].votes]
-        return await self.card_where(
-            change,
-            lambda card: "change.approve" not in actions(card) and all(name in blocks_json(card) for name in voters),
-        )
-
-
-def make_fast_queue(speed: float) -> CallQueue:
-    """Slack's rate limits, sped up by a factor."""
-    return CallQueue(lambda: time.monotonic() * speed, lambda seconds: asyncio.sleep(seconds / speed))
-
-
-def make_bot(
-    slack: LocalSlack, store: MemoryStore, clock: FakeClock, queue: CallQueue | None = None, **tuning: Any
-) -> Bot:
-    operations = FakeOperations(store, clock)
-    api, directory = create_slack_clients(
-        slack.bot_token, slack.app_token, slack.api_url, queue=queue or make_fast_queue(50)
-    )
-    front = SlackFront(
-        api,
-        operations=operations,
-        store=store,
-        clock=clock,
-        catalog=CATALOG,
-        directory=directory,
-        tuning=SlackTuning(drain_seconds=1.0, **tuning),
-    )
-    return Bot(front, operations, store, clock, slack, asyncio.Event())
 
 
 @pytest.fixture
@@ -178,24 +74,6 @@ async def bot(slack: LocalSlack) -> AsyncIterator[Bot]:
     await new_bot.start()
     yield new_bot
     await new_bot.end()
-
-
-def blocks_json(message: StoredMessage) -> str:
-    return json.dumps(join_runs(message.blocks), ensure_ascii=False)
-
-
-def actions(message: StoredMessage) -> list[str]:
-    return [
-        element["action_id"] for block in message.blocks if block["type"] == "actions" for element in block["elements"]
-    ]
-
-
-async def request_diagnosis(bot: Bot) -> tuple[StoredMessage, StoredMessage]:
-    """Let Alice diagnose node-3. Returns the parent message and the card of the proposed change."""
-    assert (await bot.slack.command("alice", "#netops", "/netdiag node-3")).ok
-    card = await bot.card("c10aaaa")
-    [parent] = bot.slack.messages("#netops")
-    return parent, card
 
 
 async def test_command_posts_the_impact_with_a_change_card_in_its_thread(bot: Bot) -> None:
@@ -483,13 +361,6 @@ async def test_a_guest_cannot_approve(bot: Bot) -> None:
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("dave"))
     assert "guest" in bot.slack.ephemerals("dave")[-1].text
     assert bot.store.records["c10aaaa"].votes == ()
-
-
-async def deny_with_reason(bot: Bot, person: str, ts: str, reason: str = "not during the sale") -> None:
-    """Press Deny and submit the form with the reason."""
-    await bot.slack.click(person, "#netops", ts, "change.deny")
-    await bot.slack.wait_until(lambda: bot.slack.views(person))
-    await bot.slack.submit_view(person, {"deny.reason": {"deny.reason": reason}})
 
 
 async def test_a_denied_card_has_no_buttons_and_says_why(bot: Bot) -> None:

@@ -1,57 +1,30 @@
 """Approvers are notified by DM or in the thread, and reminded until somebody acts."""
 
-import asyncio
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
 
-from bot.adapters.slack import SlackFront, SlackTuning, create_slack_clients
-from bot.adapters.slack.outbound.on_call import SlackUsergroups
 from bot.adapters.slack.receipts import RunThread
 from bot.blockkit import find_violations
 from bot.core.change.approval import record_repeated_request
 from bot.core.change.change import Change
-from bot.core.change.notices import NoticeRules, OnCallKind, OnCallSource
-from bot.engine.change.notices import NoticeService
+from bot.core.change.notices import OnCallKind, OnCallSource
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from netdiag_demo.slack.manifest import load_manifest
 from netdiag_demo.slack.model import UserGroup
 from tests import phrases
-from tests.adapters.slack.fake_slack import FakeOperations
-from tests.adapters.slack.test_live import (
-    CATALOG,
+from tests.adapters.slack.notices import list_dms, make_bot
+from tests.fakes.clock import FakeClock
+from tests.fakes.hostile_text import join_runs
+from tests.fakes.notifications import message_text
+from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import (
     MANIFEST,
     PENDING_ACTIONS,
     Bot,
     actions,
     deny_with_reason,
-    make_fast_queue,
     request_diagnosis,
 )
-from tests.engine.change.test_notices import FakeConfig
-from tests.fakes.approval import POLICY
-from tests.fakes.clock import FakeClock
-from tests.fakes.hostile_text import join_runs
-from tests.fakes.notifications import message_text
-from tests.fakes.store import MemoryStore
-
-PEOPLE = {name: frozenset({f"slack:U0{name.upper()}"}) for name in ("alice", "bob", "carol")}
-
-
-def make_bot(slack: LocalSlack, store: MemoryStore, clock: FakeClock, **rules: Any) -> Bot:
-    config = FakeConfig(replace(POLICY, people=PEOPLE), NoticeRules(escalate_after=0, **rules))
-    api, directory = create_slack_clients(slack.bot_token, slack.app_token, slack.api_url, queue=make_fast_queue(50))
-    operations = FakeOperations(store, clock)
-    notices = NoticeService(store, config, config, clock, {OnCallKind.SLACK: SlackUsergroups(api)})
-    front = SlackFront(
-        api, operations=operations, store=store, clock=clock, catalog=CATALOG, directory=directory,
-        tuning=SlackTuning(drain_seconds=1.0), notices=notices,
-    )  # fmt: skip
-    return Bot(front, operations, store, clock, slack, asyncio.Event())
-
-
-def list_dms(bot: Bot, person: str) -> list[StoredMessage]:
-    return list(bot.slack.messages(bot.slack.dm(person)))
 
 
 async def wait_for_dms(bot: Bot, person: str, *texts: str) -> None:

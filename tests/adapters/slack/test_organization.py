@@ -18,10 +18,9 @@ from netdiag_demo.slack.model import UserGroup
 from netdiag_demo.slack.organization import Organization
 from netdiag_demo.slack.seed import PEOPLE
 from tests import phrases
-from tests.adapters.slack.test_halt import send_command
-from tests.adapters.slack.test_live import Bot, blocks_json, deny_with_reason, make_bot, request_diagnosis
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import Bot, blocks_json, deny_with_reason, make_bot, request_diagnosis, send_command
 
 TEAM_BY_USER = {"U0ALICE": "E0ACME", "U0BOB": "T0SALES", "U0CAROL": "T0SALES", "U0EVE": "T0RIVAL"}
 """Alice's team is the organisation, Bob's another workspace. Carol is only in that one, Eve in another company."""

@@ -22,9 +22,9 @@ from bot.adapters.slack.views.blocks import (
 from bot.adapters.slack.views.text_only import EXPLANATION, FENCE, build_text_only
 from bot.blockkit import UPDATE_TEXT_MAX
 from netdiag_demo.slack import LocalSlack, validation
-from tests.adapters.slack.test_live import MANIFEST, make_bot, make_fast_queue
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import MANIFEST, make_bot, make_fast_queue
 
 CHANNEL = "C0NETOPS"
 CONTENT = "the accept queue is full"

@@ -24,7 +24,10 @@ from bot.engine.ports.store import StoreUnavailable, UpdateValues, ValueKey, Val
 from netdiag_demo.slack import DeliveryTiming, LocalSlack, StoredMessage, UserGroup
 from tests import phrases
 from tests.adapters.slack.fake_slack import FakeOperations, host, make_finding
-from tests.adapters.slack.test_live import (
+from tests.adapters.ssh.servers import closed_port
+from tests.fakes.clock import FakeClock
+from tests.fakes.store import MemoryStore
+from tests.support.slack_bot import (
     CATALOG,
     MANIFEST,
     PENDING_ACTIONS,
@@ -36,9 +39,6 @@ from tests.adapters.slack.test_live import (
     make_fast_queue,
     request_diagnosis,
 )
-from tests.adapters.ssh.servers import closed_port
-from tests.fakes.clock import FakeClock
-from tests.fakes.store import MemoryStore
 
 GROUPS = (UserGroup("S0NET", "net-oncall", "Network on call", ("U0BOB",)),)
 

@@ -18,11 +18,11 @@ from bot.core.sweep.sweep import Sweep
 from bot.engine.faults.silences import SilenceService
 from bot.engine.ports.store import StoreUnavailable
 from netdiag_demo.slack import LocalSlack, StoredMessage
-from tests.adapters.slack.test_digest import message_text
-from tests.adapters.slack.test_live import CATALOG, MANIFEST, actions, make_fast_queue
+from tests.adapters.slack.digests import message_text
 from tests.fakes import fleet as fakes
 from tests.fakes.changes import INVENTORY, ChangeHarness
 from tests.fakes.fleet import FakeFleet
+from tests.support.slack_bot import CATALOG, MANIFEST, actions, make_fast_queue
 
 SWEEP: Sweep = replace(fakes.SWEEP, channel="C0NETOPS", title="Fleet")
 

@@ -20,6 +20,7 @@ from bot.core.timeline.events import EventKind, TimelineEvent
 from bot.core.timeline.timeline import Timeline
 from bot.engine.ports.chat import Picture
 from tests import phrases
+from tests.adapters.slack.digests import KEY, message_text
 from tests.adapters.slack.fake_slack import (
     DONE,
     SWEEP,
@@ -33,8 +34,7 @@ from tests.adapters.slack.fake_slack import (
     make_open_cause,
     make_report,
 )
-from tests.adapters.slack.test_digest import KEY, message_text
-from tests.adapters.slack.test_live import Bot, actions
+from tests.support.slack_bot import Bot, actions
 
 INITIAL_PROGRESS = RunProgress("r1", 0, 3, "reading")
 SWEEP_TIME = datetime(2030, 5, 13, 9, 0, tzinfo=UTC)

@@ -2,11 +2,11 @@
 
 import asyncio
 import shutil
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import asynccontextmanager
 from pathlib import Path
 
-from bot.app import open_app
+from bot.app import App, open_app
 from bot.app.serve import run_bot
 from bot.settings import load_settings
 from netdiag_demo.fleet.inventory_files import write_policy, write_yaml
@@ -16,16 +16,17 @@ from tests.fakes.notifications import message_text
 
 
 @asynccontextmanager
-async def run_whole_bot(home: Path) -> AsyncIterator[LocalSlack]:
-    """Dave is a guest, Carol is a member who is not in the policy, and Alice and Bob are approvers."""
+async def serve_recordings(
+    home: Path, recording_by_host: Mapping[str, str], approvers: Sequence[str]
+) -> AsyncIterator[tuple[App, LocalSlack]]:
     inventory = shutil.copytree(RECORDINGS, home / "inventory/recordings").parent
-    host = {"address": "recorded", "transport": "replay", "recording": "recordings/node-1.yaml"}
-    write_yaml(inventory / "hosts.yaml", {"hosts": dict.fromkeys(("web-1", "lb-1"), host)})
-    write_yaml(inventory / "sweeps.yaml", {"sweeps": {"nightly": {"every": "24h", "target": "all", "owner": "bob"}}})
+    replay = {"address": "recorded", "transport": "replay"}
+    hosts = {name: replay | {"recording": f"recordings/{file}.yaml"} for name, file in recording_by_host.items()}
+    write_yaml(inventory / "hosts.yaml", {"hosts": hosts})
     stop = asyncio.Event()
     ready = asyncio.Event()
     async with await LocalSlack.start(rates=False) as local_slack:
-        write_policy(inventory, {name: {"slack": local_slack.people[name]} for name in ("alice", "bob")}, "never")
+        write_policy(inventory, {name: {"slack": local_slack.people[name]} for name in approvers}, "never")
         slack_settings = {
             "slack_bot_token": local_slack.bot_token,
             "slack_app_token": local_slack.app_token,
@@ -39,9 +40,19 @@ async def run_whole_bot(home: Path) -> AsyncIterator[LocalSlack]:
             async with asyncio.timeout(60):
                 await ready.wait()
             try:
-                yield local_slack
+                yield app, local_slack
             finally:
                 stop.set()
+
+
+@asynccontextmanager
+async def run_whole_bot(home: Path) -> AsyncIterator[LocalSlack]:
+    """Dave is a guest, Carol is a member who is not in the policy, and Alice and Bob are approvers."""
+    (home / "inventory").mkdir()
+    sweeps = {"nightly": {"every": "24h", "target": "all", "owner": "bob"}}
+    write_yaml(home / "inventory/sweeps.yaml", {"sweeps": sweeps})
+    async with serve_recordings(home, {"web-1": "node-1", "lb-1": "node-1"}, ("alice", "bob")) as (_, slack):
+        yield slack
 
 
 async def find_answer(slack: LocalSlack, user: str, text: str) -> str:

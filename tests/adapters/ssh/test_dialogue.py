@@ -9,7 +9,7 @@ import pytest
 from bot.adapters.ssh.dialogue import ShellDialogue
 from bot.adapters.ssh.local import _LocalProcess
 from bot.core.visit.program import CACHE_MARKER
-from tests.adapters.ssh.test_frame import EACH_LOGIN_SHELL
+from tests.adapters.ssh.login_shells import EACH_LOGIN_SHELL
 
 PROGRAM_PARTS = {letter: f'echo "$of it\'s {letter}"\n: ' + "'x' " * 1000 for letter in "abcd"}
 

@@ -8,11 +8,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.adapters.ssh.frame import FrameError, OutputFrame, explain_unsendable_program, wrap_program, wrap_upload
-from tests.shells import command_line_params, mark_programs
+from tests.adapters.ssh.login_shells import EACH_LOGIN_SHELL, SHELL_LINES
+from tests.shells import mark_programs
 
 NONCE = "k3" * 16
-SHELL_LINES = ("sh", "dash", "bash --posix", "bash", "busybox ash", "ksh", "mksh", "zsh --emulate sh")
-EACH_LOGIN_SHELL = command_line_params(*SHELL_LINES)
 
 
 def split_at(data: bytes, cut_offsets: list[int]) -> list[bytes]:

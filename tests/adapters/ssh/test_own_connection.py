@@ -17,10 +17,10 @@ from bot.engine.ports.hosts import ProgramOutput
 from bot.probes._shared.ssh_connection import SshConnection
 from bot.probes.netns import NetnsFacts
 from bot.probes.units import UnitsFacts
-from tests.actions.test_actions import make_namespace
 from tests.adapters.ssh.conftest import ShellFactory
 from tests.adapters.ssh.servers import Sshd
-from tests.adapters.ssh.test_sudo import sshd_with_users
+from tests.adapters.ssh.sudo_server import sshd_with_users
+from tests.support.action_cases import make_namespace
 
 pytestmark = pytest.mark.needs("namespaces", "sshd", "sudo")
 

@@ -20,10 +20,10 @@ from bot.core.errors import ConfigError
 from bot.core.people import Actor
 from bot.engine.ports.store import StoreUnavailable
 from tests.adapters.store.databases import fill_once
-from tests.adapters.store.test_store_failures import EVENT, approve, edit_database
-from tests.core.audit.test_audit import EPOCH
 from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import FakeClock
+from tests.support.audit_chain import EPOCH
+from tests.support.damaged_store import EVENT, approve, edit_database
 
 
 async def write_log(state: Path) -> None:

@@ -20,30 +20,15 @@ from bot.adapters.store.backup.archive import MANIFEST
 from bot.core.audit import AuditEvent, LogState, find_anchors
 from bot.core.change.kill_switch import KILL_SWITCH_KEY
 from bot.core.errors import ConfigError
-from bot.core.report.measure import Measure
 from bot.core.report.report import HostReport, Status
 from bot.core.trends.history import Point
 from bot.engine.ports.store import StoreUnavailable, VisitResults
 from tests import phrases
-from tests.adapters.store.databases import fill_once
 from tests.adapters.store.old_schemas import dump, make_old_store
+from tests.adapters.store.populated import CREATED_AT, EVENT, copy_populated_store, populate_store
 from tests.fakes.clock import START, FakeClock
 
-EVENT = AuditEvent("LogRead", "terminal:alice", "2030-05-13T09:00:00Z")
-CREATED_AT = "2030-05-13T09:00:00Z"
 REPLACED_DIR = "replaced-20300513T090000Z"
-
-
-async def populate_store(state: Path, entries: int = 5) -> None:
-    store = await Store.open(state, FakeClock())
-    for _ in range(entries):
-        await store.append([EVENT])
-    host = HostReport(host="node-1", status=Status.OK, measures=(Measure(id="tcp-sockets", playbook="p", value=7),))
-    await store.history.save_results(VisitResults(START, "r1", [host]))
-    await store.close()
-
-
-copy_populated_store = fill_once(populate_store)
 
 
 async def verify_store(state: Path) -> tuple[LogState, int]:

@@ -25,8 +25,8 @@ from bot.core.hosts.host import HostFailure
 from bot.core.report.events import MAX_EVENTS
 from bot.core.report.measure import Measure
 from bot.core.report.report import Finding, HostReport, Period, Severity, Status
-from bot.core.sweep.digest import Digest, FaultNotification
-from bot.core.sweep.run import RunPhase, SweepRun
+from bot.core.sweep.digest import FaultNotification
+from bot.core.sweep.run import RunPhase
 from bot.core.sweep.sweep import Pause
 from bot.core.trends.history import Baseline, KernelSetting, Point
 from bot.core.trends.retention import Retention
@@ -35,6 +35,7 @@ from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable, Va
 from bot.engine.ports.value_kinds import EXPIRING_KINDS, PERMANENT_KINDS
 from tests import phrases
 from tests.adapters.store.databases import clear_store
+from tests.adapters.store.history_samples import LEASE_SECONDS, make_digest, make_sweep_run, make_visit_results
 from tests.fakes.approval import ALICE, POLICY, make_slack_account
 from tests.fakes.clock import START, FakeClock
 from tests.fakes.history import MemoryHistory
@@ -42,7 +43,6 @@ from tests.fakes.store import MemoryStore
 
 DAY = timedelta(days=1)
 HOUR = timedelta(hours=1)
-LEASE_SECONDS = 60.0
 
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
@@ -55,16 +55,6 @@ def history(emptied_store: Store | None) -> FleetHistory:
 
 def after_start(seconds: float) -> datetime:
     return START + timedelta(seconds=seconds)
-
-
-def make_sweep_run(due: datetime = START, *, owner: str = "one", beat: datetime = START, **fields: Any) -> SweepRun:
-    values: dict[str, Any] = {"sweep": "fleet", "phase": RunPhase.RUNNING, "run": "r1", "begun": beat}
-    return SweepRun(due=due, owner=owner, beat=beat, **(values | fields))
-
-
-def make_digest(**fields: Any) -> Digest:
-    values: dict[str, Any] = {"sweep": "fleet", "due": START, "run": "r1", "begun": START, "seconds": 1.5}
-    return Digest(**(values | {"hosts": {Status.OK: 2}} | fields))
 
 
 def make_fault(
@@ -81,12 +71,6 @@ def make_measure(value: float, id_: str = "tcp-sockets", **fields: Any) -> Measu
 
 def make_host_report(host: str = "node-1", status: Status = Status.OK, **fields: Any) -> HostReport:
     return HostReport(host=host, status=status, **fields)
-
-
-def make_visit_results(
-    *hosts: HostReport, at: datetime = START, faults: Sequence[Fault] = (), **fields: Any
-) -> VisitResults:
-    return VisitResults(at=at, run=fields.get("run", "r1"), hosts=hosts, faults=faults, sweep=fields.get("sweep", ""))
 
 
 # --- runs ----------------------------------------------------------------------------------------------------------

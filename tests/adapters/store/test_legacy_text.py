@@ -8,7 +8,7 @@ from bot.core.audit import AuditEvent
 from bot.core.change.approval import ChangeState
 from bot.core.report.report import Severity
 from bot.core.sweep.digest import Suppressed
-from tests.adapters.store.test_history import LEASE_SECONDS, make_digest, make_sweep_run, make_visit_results
+from tests.adapters.store.history_samples import LEASE_SECONDS, make_digest, make_sweep_run, make_visit_results
 from tests.fakes.approval import make_pending_record
 from tests.fakes.clock import FakeClock
 

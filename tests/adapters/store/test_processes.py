@@ -4,12 +4,10 @@ Without the lock of the store, the first of these rounds fails.
 """
 
 import asyncio
-import multiprocessing
 import os
 import stat
-import time
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -26,28 +24,12 @@ from tests.adapters.store.concurrent_workers import (
     increment_repeatedly,
     reopen_and_increment,
 )
+from tests.adapters.store.processes import FORK_CONTEXT, SHARED_GID, UIDS, run_in_processes
 from tests.fakes.approval import ALICE, BOB, CAROL, build_change, make_pending_record, make_slack_account
 from tests.fakes.clock import FakeClock
 from tests.fakes.permissions import make_world_readable
 
-FORK_CONTEXT = multiprocessing.get_context("fork")  # inherits all imports, for users who cannot read the files
-SHARED_GID = 54321
-UIDS = (54322, 54323)
 PEOPLE = (make_slack_account(ALICE), make_slack_account(BOB), make_slack_account(CAROL))
-
-
-def run_in_processes(jobs: Sequence[tuple[Callable[..., None], tuple[Any, ...]]], exit_code: int = 0) -> None:
-    """Run each job in a process of its own, all at the same time."""
-    workers = [FORK_CONTEXT.Process(target=target, args=args) for target, args in jobs]
-    for worker in workers:
-        worker.start()
-    deadline = time.monotonic() + TIMEOUT
-    for worker in workers:
-        worker.join(max(0.0, deadline - time.monotonic()))
-    for worker in workers:
-        if worker.is_alive():
-            worker.kill()
-    assert [worker.exitcode for worker in workers] == [exit_code] * len(workers)
 
 
 async def propose(state: Path, records: Sequence[ChangeRecord]) -> None:

@@ -13,8 +13,8 @@ from bot.core.errors import NoStore
 from bot.engine.ports.store import StoreUnavailable
 from tests.adapters.store.databases import DATABASE_KINDS, open_empty_store
 from tests.adapters.store.old_schemas import dump, make_old_store
-from tests.adapters.store.test_store_failures import EVENT
 from tests.fakes.clock import FakeClock
+from tests.support.damaged_store import EVENT
 
 
 @pytest.mark.parametrize("kind", DATABASE_KINDS)

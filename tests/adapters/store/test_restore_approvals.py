@@ -14,8 +14,7 @@ from bot.core.audit import AuditEvent, LogState
 from bot.core.change.approval import ChangeState, approve_change
 from bot.core.report.report import Risk
 from bot.engine.ports.store import StoreUnavailable
-from tests.adapters.store.test_backup import CREATED_AT
-from tests.adapters.store.test_transfer import empty_database
+from tests.adapters.store.populated import CREATED_AT, empty_database
 from tests.fakes.approval import ALICE, build_change, make_conditions, make_pending_record, make_slack_account
 from tests.fakes.clock import FakeClock
 

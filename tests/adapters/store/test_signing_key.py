@@ -15,11 +15,11 @@ from bot.core.change import approval
 from bot.core.change.approval import ChangeState, Transitioned
 from bot.engine.ports.store import StoreUnavailable
 from tests.adapters.store.concurrent_workers import switch_user
-from tests.adapters.store.test_processes import SHARED_GID, UIDS, run_in_processes
-from tests.adapters.store.test_store_failures import EVENT, approve, copy_initial_store, create_store
+from tests.adapters.store.processes import SHARED_GID, UIDS, run_in_processes
 from tests.fakes.approval import ALICE, build_change, make_conditions, make_pending_record, make_slack_account
 from tests.fakes.clock import FakeClock
 from tests.fakes.permissions import make_world_readable
+from tests.support.damaged_store import EVENT, approve, copy_initial_store, create_store
 
 
 def deny(record: approval.ChangeRecord) -> approval.Decision:

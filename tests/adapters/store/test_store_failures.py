@@ -15,40 +15,15 @@ from sqlalchemy.ext.asyncio import create_async_engine
 from bot.adapters.store import Store
 from bot.adapters.store.connect import connect_database, immutable_url
 from bot.adapters.store.write_lock import Transactions
-from bot.core.audit import AuditEvent, LogState, find_anchors
-from bot.core.change import approval
+from bot.core.audit import LogState, find_anchors
 from bot.core.change.approval import Transitioned
 from bot.core.errors import ConfigError
 from bot.engine.ports.store import StoreUnavailable
 from tests import phrases
-from tests.adapters.store.databases import fill_once
 from tests.adapters.store.disk import remount, run_on_disk
-from tests.adapters.store.test_processes import run_in_processes
-from tests.fakes.approval import ALICE, make_conditions, make_pending_record, make_slack_account
+from tests.adapters.store.processes import run_in_processes
 from tests.fakes.clock import FakeClock
-
-EVENT = AuditEvent("LogRead", "terminal:alice", "2030-05-13T09:00:00Z")
-
-
-def approve(record: approval.ChangeRecord) -> approval.Decision:
-    return approval.approve_change(record, make_slack_account(ALICE), make_conditions())
-
-
-async def create_store(state: Path) -> None:
-    store = await Store.open(state, FakeClock())
-    await store.create(make_pending_record(), [EVENT])
-    for _ in range(3):
-        await store.append([EVENT])
-    await store.close()
-
-
-copy_initial_store = fill_once(create_store)
-
-
-def edit_database(state: Path, statement: str, *values: object) -> None:
-    with closing(sqlite3.connect(state / "netdiag.db")) as database, database:
-        assert database.execute(statement, values).rowcount != 0
-    database.close()
+from tests.support.damaged_store import EVENT, TAMPERING, approve, copy_initial_store, create_store, edit_database
 
 
 async def test_new_state_directory_is_private_to_its_owner(tmp_path: Path) -> None:
@@ -142,19 +117,6 @@ async def test_change_edited_in_the_database_cannot_be_approved(tmp_path: Path, 
     with pytest.raises(StoreUnavailable, match="edited outside netdiag"):
         await store.transact("c0ffee01", approve)
     await store.close()
-
-
-TAMPERING = {
-    "an edited entry": (
-        "UPDATE audit SET body = replace(body, 'alice', 'carol') WHERE seq = 3",
-        "does not match its hash",
-        3,
-    ),
-    "a dropped entry": ("DELETE FROM audit WHERE seq = 3", "entry 3 is missing", 3),
-    "a cut end": ("DELETE FROM audit WHERE seq > 3", "it was truncated", 4),
-    "a forged head": ("UPDATE heads SET signature = hash || hash WHERE seq = 4", phrases.WRONG_SIGNATURE, 4),
-    "an emptied log": ("DELETE FROM audit", "it was truncated", 1),
-}
 
 
 @pytest.mark.parametrize("name", TAMPERING)

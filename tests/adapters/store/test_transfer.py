@@ -8,7 +8,6 @@ from pathlib import Path
 
 import pytest
 from sqlalchemy import BigInteger, Boolean, Column, Double, Integer, LargeBinary, text
-from sqlalchemy.ext.asyncio import create_async_engine
 from typer.testing import CliRunner, Result
 
 from bot.adapters.store import (
@@ -30,25 +29,16 @@ from bot.core.report.report import HostReport, Status
 from bot.engine.ports.store import VisitResults
 from tests import phrases
 from tests.adapters.store.old_schemas import dump
-from tests.adapters.store.test_backup import CREATED_AT, copy_populated_store, populate_store
+from tests.adapters.store.populated import CREATED_AT, copy_populated_store, empty_database, populate_store
 from tests.fakes.clock import START, FakeClock
+
+__all__ = ["empty_database"]
 
 pytestmark = pytest.mark.needs("postgresql")
 
 assert commands.__all__, "importing them registers them"
 AUDIT_TABLES = {"meta", "tail", "alembic_version", "audit", "heads"}
 """Tables whose rows from `populate_store` must be consistent with each other."""
-
-
-@pytest.fixture
-async def empty_database(postgresql: str) -> str:
-    """An empty PostgreSQL database."""
-    engine = create_async_engine(postgresql)
-    async with engine.begin() as connection:
-        await connection.execute(text("DROP SCHEMA public CASCADE"))
-        await connection.execute(text("CREATE SCHEMA public"))
-    await engine.dispose()
-    return postgresql
 
 
 @pytest.fixture

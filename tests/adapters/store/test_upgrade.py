@@ -33,7 +33,7 @@ from tests.adapters.store.concurrent_workers import increment_repeatedly
 from tests.adapters.store.databases import open_empty_store
 from tests.adapters.store.disk import remount, run_on_disk
 from tests.adapters.store.old_schemas import OLD_SCHEMAS, dump, make_old_store
-from tests.adapters.store.test_processes import FORK_CONTEXT, run_in_processes
+from tests.adapters.store.processes import FORK_CONTEXT, run_in_processes
 from tests.fakes.approval import BOB, POLICY, make_conditions, make_slack_account
 from tests.fakes.clock import START, FakeClock
 

@@ -16,7 +16,7 @@ from bot.core.audit import (
     link_events,
     verify_log,
 )
-from tests.core.audit.test_audit import (
+from tests.support.audit_chain import (
     CHECKPOINTS,
     EPOCH,
     LOG,

@@ -8,7 +8,7 @@ from bot import actions
 from bot.core.change.action_help import describe_action
 from bot.core.change.change_request import DirectChangeRequest, parse_change_request
 from bot.core.errors import RequestError
-from tests.actions.test_actions import CASE_FILES, read_case
+from tests.support.action_cases import CASE_FILES, read_case
 
 CATALOG = actions.catalog()
 

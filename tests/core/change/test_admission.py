@@ -7,8 +7,9 @@ from typing import Any
 import pytest
 
 from bot.core.change import approval
-from bot.core.change.approval import Admission, ChangeRecord, ChangeState, Declined, Transitioned
-from bot.core.change.change import HostCheck, OtherHost
+from bot.core.change.approval import ChangeRecord, ChangeState, Declined, Transitioned
+from bot.core.change.change import OtherHost
+from tests.core.change.admission_cases import DRIFTED_PLAN, OTHER_VALUE, admit
 from tests.fakes.approval import (
     ALICE,
     BOB,
@@ -21,26 +22,13 @@ from tests.fakes.approval import (
 from tests.fakes.clock import START
 
 LATER = START + timedelta(minutes=5)
-DRIFTED_PLAN = make_plan().model_copy(
-    update={"precondition": (HostCheck(about="somaxconn", argv=("sysctl", "-n", "net.core.somaxconn"), expect="512"),)}
-)
 REWORDED_PLAN = make_plan().model_copy(update={"summary": "the same in other words", "title": "raise the queue limit"})
-OTHER_VALUE = {"with": {"key": "net.core.somaxconn", "value": "16384"}}
 
 
 def approve(record: ChangeRecord) -> ChangeRecord:
     decision = approval.approve_change(record, make_slack_account(ALICE), make_conditions())
     assert isinstance(decision, Transitioned)
     return decision.record
-
-
-def admit(*open_records: ChangeRecord, minutes: int = 5, offered: Any = (), **fields: Any) -> Admission:
-    """Bob proposes a fix some minutes after the others."""
-    now = START + timedelta(minutes=minutes)
-    change = build_change(id="c0ffee02", now=now, requester="bob", **fields)
-    decision = approval.create_proposal(change, make_conditions(now), requester=f"slack:{BOB}", run="r2")
-    assert isinstance(decision, Transitioned), decision
-    return approval.admit_proposal(decision, open_records, now, offered=offered)
 
 
 DUPLICATE_CASES: Mapping[str, dict[str, Any]] = {

@@ -12,8 +12,8 @@ from bot.core.change.change import LaterStep
 from bot.core.change.policy import ApproverGroup, Policy, PolicyRule, Refusal, RuleApproval
 from bot.core.report.report import Risk
 from tests.adapters.slack.fake_slack import make_finding
-from tests.core.change.test_admission import DRIFTED_PLAN, OTHER_VALUE, admit
-from tests.core.change.test_approval import (
+from tests.core.change.admission_cases import DRIFTED_PLAN, OTHER_VALUE, admit
+from tests.core.change.approval_records import (
     AFTER_EXPIRY,
     CURRENT_ACCOUNTS,
     DEADLINE,

@@ -14,9 +14,10 @@ from bot.core.change.change import Change, HostCheck, Plan
 from bot.core.gate.change_requests import format_change_request
 from bot.core.gate.table import write_table
 from bot.engine.change.revert import inverse_change
-from tests.actions.test_actions import CASES_WITH_PLAN, CATALOG, make_snapshot, read_case
+from tests.core.gate.requests import plan_case
 from tests.fakes.gate import GateHost, make_change
 from tests.shells import EACH_SYSTEM
+from tests.support.action_cases import CASES_WITH_PLAN, CATALOG
 
 PRINT_CHANGE_SCRIPT = 'main() { printf "%s\\0" "$CHANGE" "$2$3$4"; }; main "$@"; exit\n'
 
@@ -28,14 +29,6 @@ def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
         tmp_path_factory.mktemp("gate"), request.param, {"change": "", "apply": PRINT_CHANGE_SCRIPT}
     ).serve() as host:
         yield host
-
-
-def plan_case(path: Path) -> Change:
-    case = read_case(path)
-    action = CATALOG[path.parent.name]
-    plan = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
-    assert isinstance(plan, Plan)
-    return make_change(action.name, plan)
 
 
 def compare_with_root_mode(gate: GateHost, change: Change) -> str:

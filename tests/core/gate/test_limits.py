@@ -12,10 +12,11 @@ import pytest
 
 from bot.core.change import host_response
 from bot.core.change.change import Argv, HostCheck
-from bot.core.gate.table import command_id
 from bot.core.path.flow import Flow, bind_flow
 from bot.probes import flow_attempts
-from tests.core.gate.test_refusals import (  # noqa: F401
+from tests.core.gate.requests import check, write_record
+from tests.fakes.gate import GateHost, frame
+from tests.support.gate import (  # noqa: F401
     ACTIONS,
     KEY,
     LIMITS,
@@ -31,23 +32,10 @@ from tests.core.gate.test_refusals import (  # noqa: F401
     set_sysctl,
     visit,
 )
-from tests.fakes.gate import GateHost, frame
 
 pytestmark = pytest.mark.needs("root")
 
 NO_PID = "99999999"
-
-
-def write_record(kind: str, action: str, text: str, **placeholders: str) -> str:
-    """A record for the action's command whose template contains `text`."""
-    command = next(command for command in ACTIONS[action].commands if text in command.template)
-    return "|".join(
-        (kind, command_id(action, command), "0", *(placeholders.get(name, "") for name in command.list_placeholders()))
-    )
-
-
-def check(gate: GateHost, *records: str) -> str:
-    return gate.send("\t".join(("check|0|c1||0|60|30", *records))).refusal
 
 
 def write_route(kind: str, verb: str, **overrides: str) -> str:

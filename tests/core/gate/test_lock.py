@@ -13,20 +13,15 @@ from bot.actions.container_restart import WAIT_FOR_START
 from bot.adapters.ssh import installer
 from bot.core.change import host_response
 from bot.core.change.change import Change, HostCheck
-from bot.core.gate.table import command_id
-from tests.core.gate.test_refusals import ACTIONS, KEY, LIMITS, make_apply_request, send, set_sysctl
+from tests.core.gate.requests import ENDLESS_COMMAND, WAIT_COMMAND_ID
 from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import GateHost, frame
 from tests.fakes.host import wait_until
 from tests.shells import EACH_SYSTEM
+from tests.support.gate import KEY, LIMITS, make_apply_request, send, set_sysctl
 
 pytestmark = pytest.mark.needs("root")
 
-RESTART = ACTIONS["container.restart"]
-WAIT_COMMAND_ID = command_id(
-    RESTART.name, next(command for command in RESTART.commands if "until up" in command.template)
-)
-ENDLESS_COMMAND = f"{WAIT_COMMAND_ID}|0|x|a|999999"
 SLOW_COMMAND = f"{WAIT_COMMAND_ID}|0|x|a|0"
 OTHER_SYSCTL = "net.ipv4.tcp_fin_timeout"
 

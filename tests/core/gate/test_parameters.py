@@ -18,7 +18,6 @@ from bot.core.visit.program import list_parameters
 from bot.engine.show.topic import Selection
 from bot.engine.show.topics import TOPICS
 from bot.probes import (
-    _rp_filter_senders,
     expected_paths,
     flow_attempts,
     flow_capture,
@@ -32,6 +31,7 @@ from bot.probes import (
     unit_details,
 )
 from bot.probes._listings import sysctls
+from bot.probes._shared import rp_filter_senders
 from bot.settings import Settings
 from tests.fakes.gate import GateHost
 from tests.shells import EACH_SYSTEM
@@ -87,7 +87,7 @@ def list_probes() -> Iterator[Probe]:
     yield ipvs_servers.build_servers_probe(
         ["host -t 10.0.0.1:80 10.0.0.2:0", "12 --sctp-service [fd00::1]:80 [::ffff:10.0.0.2]:80", "host -t a b", "-x"]
     )
-    yield _rp_filter_senders.watch_namespace("4026531840")
+    yield rp_filter_senders.watch_namespace("4026531840")
     yield unit_details.build_units_probe([])
     yield unit_details.build_units_probe(["a@b\\x2d:1.service", "nginx", "-H", "a b", "*", "../x"])
 

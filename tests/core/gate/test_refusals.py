@@ -5,88 +5,45 @@ import os
 import random
 import re
 import subprocess
-import time
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from itertools import count
 from pathlib import Path
 
 import pytest
 
-from bot import actions, probes
 from bot.actions.process_terminate import TERMINATE
 from bot.adapters.ssh.installer import MAX_PER_HOUR
 from bot.core.change import host_response
-from bot.core.change.change import Change, HostCheck, Plan
-from bot.core.gate.change_requests import format_change_request
-from bot.core.gate.requests import format_visit_request, probe_file_name
+from bot.core.gate.requests import probe_file_name
 from bot.core.path.flow import Flow, bind_flow
 from bot.core.path.packet_filter import Leg
-from bot.core.report.report import Risk
-from bot.core.visit.output import parse_output
-from bot.core.visit.probe import Probe, Unknown
-from bot.engine.change.revert import inverse_change
+from bot.core.visit.probe import Unknown
 from bot.probes import expected_paths, flow_attempts, flow_capture, sysctl_net
-from tests.actions.test_actions import CASES_WITH_PLAN
-from tests.core.gate.test_commands import plan_case
+from tests.core.gate.requests import plan_case
 from tests.fakes.gate import GateHost, make_change
 from tests.fakes.host import wait_until
 from tests.shells import EACH_SYSTEM
+from tests.support.action_cases import CASES_WITH_PLAN
+from tests.support.gate import (
+    IDS,
+    KEY,
+    LIMITS,
+    NONCE,
+    PROBES,
+    VALID_REQUEST,
+    gate,
+    make_apply_request,
+    mutate,
+    pytestmark,
+    revert,
+    run_in_netns,
+    running_gate,
+    send,
+    set_sysctl,
+    visit,
+)
 
-ACTIONS = actions.catalog()
-PROBES = probes.catalog()
-KEY = "net.core.somaxconn"
-NONCE = "n" * 32
-LIMITS = ("allow read", f"allow sysctl.set host {KEY} 1024..65535", "allow service.reload host nginx.service")
-IDS = (f"c{number}" for number in count())
-pytestmark = pytest.mark.needs("root")
-
-
-@pytest.fixture(scope="module", params=EACH_SYSTEM)
-def running_gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
-    with GateHost(tmp_path_factory.mktemp("gate"), request.param).serve(["unshare", "-n"]) as host:
-        assert host.send("run|greet|x").stdout == b"netdiag-hello x\n"
-        run_in_netns(host, "ip", "link", "set", "lo", "up")
-        yield host
-
-
-@pytest.fixture
-def gate(running_gate: GateHost) -> GateHost:
-    running_gate.allow(*LIMITS)
-    running_gate.syslog.write_text("")
-    run_in_netns(running_gate, "sysctl", "-w", f"{KEY}=128")
-    return running_gate
-
-
-def run_in_netns(gate: GateHost, *argv: str) -> str:
-    return subprocess.check_output(["nsenter", "-t", str(gate.process.pid), "-n", *argv], text=True).strip()
-
-
-def set_sysctl(
-    new: str = "4096", *, key: str = KEY, old: str = "128", rollback_value: str = "", pid: str = ""
-) -> Change:
-    enter = ("nsenter", "-t", pid, "-n") if pid else ()
-    before, after = (HostCheck(about=key, argv=(*enter, "sysctl", "-n", key), expect=value) for value in (old, new))
-    step, undo = ((*enter, "sysctl", "-w", f"{key}={value}") for value in (new, rollback_value or old))
-    plan = Plan(
-        steps=(step,), precondition=(before,), inverse=(undo,), verify=(after,), risk=Risk.LOW, summary="", impact=""
-    )
-    return make_change("sysctl.set", plan, next(IDS))
-
-
-def make_apply_request(change: Change) -> str:
-    return format_change_request("apply", change, ACTIONS, "0", int(time.time()))
-
-
-def send(gate: GateHost, verb: str, change: Change) -> host_response.HostResponse:
-    answer = gate.send(make_apply_request(change).replace("apply", verb, 1))
-    assert not answer.refusal
-    return host_response.parse_response(answer.stdout, answer.status, "0", change.plan)
-
-
-def revert(change: Change) -> Change:
-    return inverse_change(change, next(IDS), "-", "-", "-")
+__all__ = ["gate", "pytestmark", "running_gate"]
 
 
 def replace_steps(*argv: str) -> str:
@@ -94,7 +51,6 @@ def replace_steps(*argv: str) -> str:
     return make_apply_request(change.model_copy(update={"plan": change.plan.model_copy(update={"steps": (argv,)})}))
 
 
-VALID_REQUEST = make_apply_request(set_sysctl())
 REFUSALS = {
     "an unknown verb": ("exec|id", "unknown verb"),
     "shell code": ("id; exec sh", "unknown verb"),
@@ -244,11 +200,6 @@ def test_the_ledger_cannot_be_flooded(tmp_path: Path) -> None:
         assert "per hour" in gate.send(VALID_REQUEST.replace("apply", "inquire")).refusal
 
 
-def visit(gate: GateHost, *requested_probes: Probe) -> list[object]:
-    answer = gate.send(format_visit_request(requested_probes, nonce=NONCE, window=0.02))
-    return list(parse_output(answer.stdout, requested_probes, nonce=NONCE, root=True).values())
-
-
 @pytest.mark.parametrize(
     ("pattern", "to", "allowed"),
     [
@@ -295,42 +246,6 @@ check() { printf '%s\0' check "$1" "$3" "$4"; shift 4; printf '%s\0' "$@"; echo;
 act() { printf '%s\0' act "$1" - -; shift 2; printf '%s\0' "$@"; echo; }
 main() { PRE; POST; SAME; LASTS; STEPS; LASTING; INVERSE; }
 """
-HOSTILE_VALUES = [
-    "",
-    "'",
-    "'; echo x; '",
-    "$(echo x)",
-    "`echo x`",
-    "\\",
-    "*",
-    "-w",
-    "..",
-    "<key>",
-    "1 2",
-    ";",
-    "0",
-    "1",
-    "99999",
-]
-
-
-def mutate(rng: random.Random, records: list[list[str]], record_pool: list[list[str]]) -> None:
-    record = rng.choice(records)
-    other = rng.choice(record_pool)
-    index = rng.randrange(len(record))
-    match rng.randrange(6):
-        case 0:
-            records.insert(rng.randint(1, len(records)), list(other))
-        case 1 if len(records) > 1:
-            del records[rng.randrange(1, len(records))]
-        case 2:
-            record[index] = other[min(index, len(other) - 1)]
-        case 3:
-            record[rng.choice((index, -1))] += rng.choice(HOSTILE_VALUES)
-        case 4:
-            record[0] = rng.choice(("pre", "post", "step", "lasting", "undo"))
-        case _:
-            record[-1] = rng.choice((*HOSTILE_VALUES, str(rng.randrange(2048))))
 
 
 def is_allowed(kind: str, argv: list[str], proven_values: set[str]) -> bool:

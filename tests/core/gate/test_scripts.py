@@ -10,10 +10,10 @@ import pytest
 
 from bot.core.change import host_response
 from bot.core.runbooks.parameters import has_type
-from tests.core.gate.test_refusals import HOSTILE_VALUES, make_apply_request, mutate
 from tests.fakes.gate import GateHost
 from tests.fakes.runbooks import IDS, RunbookHost, trusted_directory
 from tests.shells import EACH_SYSTEM
+from tests.support.gate import HOSTILE_VALUES, make_apply_request, mutate
 
 pytestmark = pytest.mark.needs("root")
 DECLARATIONS = """

@@ -1,19 +1,16 @@
 """A command affects only the target that its rule names, on a real kernel."""
 
 # ruff: noqa: F811 - the fixtures are imported
-import subprocess
 import sys
-import time
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
 
-from tests.core.gate.test_limits import check, write_record
-from tests.core.gate.test_refusals import IDS, gate, run_in_netns, running_gate  # noqa: F401
+from tests.core.gate.requests import check, run_step, start, write_record
 from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import GateHost
+from tests.support.gate import IDS, gate, run_in_netns, running_gate  # noqa: F401
 
 pytestmark = pytest.mark.needs("root")
 
@@ -28,24 +25,8 @@ threading.Thread(target=name_thread).start()
 """
 
 
-def run_step(gate: GateHost, record: str) -> bytes:
-    answer = gate.send(f"apply|0|{next(IDS)}||{int(time.time())}|60|30\t{record}")
-    assert not answer.refusal
-    return answer.stdout
-
-
 def make_terminate_record(pid: int) -> str:
     return write_record("step", "process.terminate", "kill", process=str(pid), start="1", seconds="1")
-
-
-@contextmanager
-def start(gate: GateHost, *argv: str) -> Iterator[subprocess.Popen[bytes]]:
-    enter = ["nsenter", "-t", str(gate.process.pid), "-n"]
-    with subprocess.Popen([*enter, *argv], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
-        try:
-            yield process
-        finally:
-            process.kill()
 
 
 @pytest.mark.parametrize(

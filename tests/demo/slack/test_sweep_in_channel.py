@@ -15,12 +15,12 @@ from bot.core.report.request import RunProgress
 from bot.engine.ports.chat import Picture
 from netdiag_demo.slack import LocalSlack
 from tests.adapters.slack.fake_slack import FakeSilences, FakeSweeps, host, make_faulty_host, make_finding, make_report
-from tests.adapters.slack.test_live import MANIFEST, Bot, make_bot
 from tests.conftest import fresh_page
 from tests.fakes.approval import make_plan
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
 from tests.fakes.sweep import CONNTRACK_SUMMARY, DIGEST, HOST_HISTORY, KEY, SWEEP
+from tests.support.slack_bot import MANIFEST, Bot, make_bot
 
 pytestmark = [pytest.mark.needs("browser"), pytest.mark.asyncio(loop_scope="module")]
 expect.set_options(timeout=60_000)

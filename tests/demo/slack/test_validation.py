@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from netdiag_demo.slack.validation import Problem, check_message, check_message_blocks, check_view
-from tests.blockkit.test_blockkit import (
+from tests.support.block_payloads import (
     CONTRACT_DIR,
     INVALID_PAYLOADS,
     JSON,

@@ -6,7 +6,7 @@ from datetime import timedelta
 from bot.engine.alert.groups import AlertGroups
 from bot.engine.alert.inbox import AlertInbox, UnpostedAlerts
 from bot.engine.alert.messages import MAX_CACHED_SUMMARIES
-from tests.engine.alert.test_worker import AlertHarness
+from tests.engine.alert.harness import AlertHarness
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
 

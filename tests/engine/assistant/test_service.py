@@ -17,18 +17,12 @@ from bot.engine.assistant.service import AssistantService, Caller
 from tests.fakes.approval import POLICY, build_change, make_conditions
 from tests.fakes.fleet import QUEUE_PLAYBOOK, FakeFleet, make_full_queues
 from tests.fakes.playbooks import Queue, make_playbook, make_queue_samples, make_snapshot
+from tests.support.assistant import ALICE, make_service, strip_host_text
 
 RARE_PLAYBOOK = make_playbook(
     "  - {id: rare, title: Rare, severity: info, each: queues.rows, as: q, when: q.port == 81, say: x, because: y}\n",
     head="name: rare\ntitle: A test\nabout: Is it?\nprobes: [queues]\nfindings:\n",
 )
-RULES = AssistantRules()
-ALICE = Caller("alice", "claude-code")
-
-
-def make_service(fleet: FakeFleet, rules: AssistantRules | None = RULES) -> AssistantService:
-    fleet.policy.current = replace(POLICY, assistants=rules)
-    return AssistantService(fleet.make_operations(), fleet.history, fleet.policy, fleet.plans)
 
 
 async def call_operation(assistant: AssistantService, name: str, **arguments: Any) -> Any:
@@ -55,12 +49,6 @@ async def test_diagnosis_names_the_cause_and_separates_host_text() -> None:
             "asked": '{"target": "all"}',
         }
     ]
-
-
-def strip_host_text(answer: Any) -> Any:
-    if isinstance(answer, dict):
-        return {key: strip_host_text(value) for key, value in answer.items() if key != "from_host"}
-    return [strip_host_text(value) for value in answer] if isinstance(answer, list) else answer
 
 
 async def test_host_text_appears_only_under_from_host() -> None:

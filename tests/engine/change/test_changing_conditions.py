@@ -15,16 +15,15 @@ from bot.core.change.kill_switch import KILL_SWITCH_KEY
 from bot.core.change.policy import ApproverGroup, PolicyRule, RuleApproval
 from bot.core.errors import ConfigError
 from bot.core.hosts.window import TimeWindow
-from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Risk
 from bot.engine.change.apply import Postponed
 from bot.engine.change.service import ChangeService
 from bot.engine.change.worker import is_other_worker_alive, write_heartbeat
+from tests.engine.change.slow_host import ALICE, slow_world
 from tests.fakes.approval import POLICY
 from tests.fakes.changes import NODE, ChangeHarness
 from tests.fakes.host import wait_until
 
-ALICE = AccountStatus(Actor("slack", "T0TEAM:U0ALICE"))
 EVERY_RISK = frozenset(Risk)
 HALTED = {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"}
 Interference = Callable[[], Awaitable[object] | None]
@@ -193,7 +192,7 @@ APPROVER_SCRIPT = """
 import asyncio, sys
 from pathlib import Path
 from bot.adapters.store import Store
-from tests.engine.change.test_changing_conditions import ALICE, slow_world
+from tests.engine.change.slow_host import ALICE, slow_world
 
 async def approve():
     world = slow_world(Path(sys.argv[1]))
@@ -205,14 +204,6 @@ async def approve():
 asyncio.run(approve())
 """
 """What `netdiag approve` does where no bot runs."""
-
-
-def slow_world(root: Path) -> ChangeHarness:
-    """A host on which the step takes a while: long enough to kill the process that waits for it."""
-    world = ChangeHarness(root)
-    write = world.host.write
-    world.host.write = lambda value: ("sh", "-c", 'sleep 1; exec "$@"', "sh", *write(value))  # type: ignore[method-assign]
-    return world
 
 
 async def test_the_terminal_waits_until_the_claim_of_a_dead_process_ends(world: ChangeHarness) -> None:

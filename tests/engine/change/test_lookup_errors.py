@@ -11,7 +11,7 @@ from bot.core.people import AccountStatus
 from bot.core.status.change import Phase, find_phase
 from bot.engine.change.apply import Postponed
 from bot.engine.change.rollout import continue_rollout
-from tests.engine.change.test_rollout import Fleet, request_rollout
+from tests.engine.change.rollout_fleet import Fleet, request_rollout
 from tests.fakes.approval import BOB, make_slack_account
 from tests.fakes.changes import ChangeHarness
 

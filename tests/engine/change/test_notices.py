@@ -1,7 +1,6 @@
 """Limits always hold, nobody is notified twice, and the other approvers are asked if on-call data is unknown."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from hypothesis import given, settings
@@ -10,51 +9,14 @@ from hypothesis import strategies as st
 from bot.core.audit import AuditEvent
 from bot.core.change import kill_switch as halting
 from bot.core.change.approval import ChangeRecord, Vote
-from bot.core.change.notices import NoticeRules, NoticeStep, OnCallKind, OnCallSource
-from bot.core.change.policy import Policy
+from bot.core.change.notices import NoticeRules, NoticeStep, OnCallKind
 from bot.core.timestamps import parse_timestamp
-from bot.engine.change.notices import NoticeService
 from bot.engine.ports.on_call import OnCallUnknown
 from tests.fakes.approval import BOB, CAROL, DAVE, POLICY, build_change, make_pending_record, make_slack_account
 from tests.fakes.clock import FakeClock
-from tests.fakes.store import MemoryStore
+from tests.support.notices import SCHEDULE, FakeOnCall, make_service
 
 HOUR = timedelta(hours=1)
-SCHEDULE = OnCallSource(OnCallKind.PAGERDUTY, "PI7DH85")
-
-
-@dataclass
-class FakeConfig:
-    """`ports.PolicySource` and `ports.NoticeRulesSource`."""
-
-    known: Policy = POLICY
-    written: NoticeRules = field(default_factory=NoticeRules)
-    error_message: str = ""
-
-    def policy(self) -> Policy:
-        return self.known
-
-    def rules(self) -> NoticeRules:
-        return self.written
-
-
-@dataclass
-class FakeOnCall:
-    """`ports.OnCall` with a preset answer."""
-
-    answer: tuple[str, ...] | OnCallUnknown
-    asked: int = 0
-
-    async def list_on_call(self, source: str) -> tuple[str, ...] | OnCallUnknown:
-        self.asked += 1
-        return self.answer
-
-
-def make_service(
-    clock: FakeClock, rules: NoticeRules | None = None, on_call: Mapping[OnCallKind, FakeOnCall] | None = None
-) -> NoticeService:
-    config = FakeConfig(written=rules or NoticeRules())
-    return NoticeService(MemoryStore(clock), config, config, clock, on_call or {})
 
 
 def notified_names(state: object) -> list[str]:

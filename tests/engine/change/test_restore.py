@@ -7,8 +7,8 @@ from bot.engine.change.restore import void_approvals
 from bot.engine.change.rollout import continue_rollouts
 from bot.engine.change.sequence import continue_sequences
 from bot.engine.change.service import ChangeService
-from tests.engine.change.test_rollout import Fleet, request_rollout
-from tests.engine.change.test_sequence import MultiStepHost
+from tests.engine.change.multi_step_host import MultiStepHost
+from tests.engine.change.rollout_fleet import Fleet, request_rollout
 from tests.fakes.approval import ALICE, BOB, make_slack_account
 from tests.fakes.changes import NODE, ChangeHarness
 

@@ -12,16 +12,13 @@ from typing import Any
 import pytest
 
 from bot.adapters.store import Store
-from bot.core.change.action import Action, Params, Refused
 from bot.core.change.approval import RECHECK_DELAY, ChangeRecord, ChangeState, Effect
-from bot.core.change.change import HostCheck, Plan
 from bot.core.change.kill_switch import KILL_SWITCH_KEY
 from bot.core.change.policy import ApproverGroup, PolicyRule, RuleApproval
 from bot.core.change.wording import describe_failure
 from bot.core.errors import RequestError
 from bot.core.hosts.window import TimeWindow
 from bot.core.report.report import Risk
-from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.apply import apply_change
 from bot.engine.change.covered import continue_each
 from bot.engine.change.recheck import recheck_fixes
@@ -30,98 +27,9 @@ from bot.engine.change.service import ChangeService
 from bot.engine.change.worker import settle_unfinished
 from bot.engine.ports.store import StoreUnavailable
 from tests import phrases
+from tests.engine.change.multi_step_host import MultiStepHost
 from tests.fakes.approval import ALICE, BOB, CAROL, POLICY, build_change, make_pending_record, make_slack_account
-from tests.fakes.changes import ChangeHarness, CrashCounter, CrashingPort, Killed, load_values_playbook
-from tests.fakes.host import WRITE_SCRIPT
-
-PLAYBOOK = """
-name: values
-title: Values
-about: Are all parts right?
-probes: [values]
-findings:
-  - id: value-wrong
-    each: values.rows
-    as: v
-    when: v.served != "new"
-    severity: critical
-    scope: {name: v.name}
-    evidence: {served: v.served}
-    say: "{v.name} serves {v.served}"
-    because: "it is wrong"
-    offer:
-      - action: part.set
-        with: {part: value}
-        on_failure: {on_failure}
-        then:
-          action: part.set
-          with: {part: second}
-          together: true
-          then:
-            action: part.set
-            with: {part: served}
-            together: true
-"""
-PARTS = ("value", "second", "served")
-
-
-class Part(Params):
-    part: str
-
-
-class MultiStepHost(ChangeHarness):
-    """A host whose value has three parts. The fault is there until the last one is new."""
-
-    def __init__(self, root: Path, on_failure: str = "undo", parts: int = 3) -> None:
-        super().__init__(root)
-        self.follows = False
-        self.root = root
-        self.risks = dict.fromkeys(PARTS, Risk.LOW)
-        self.lasting = frozenset[str]()
-        """Parts that cannot be rolled back."""
-        for part in PARTS:
-            (root / part).write_text("old\n")
-        self.actions = {"part.set": Action("part.set", "Set a part", Part, ("values",), self.plan_part)}
-        text = PLAYBOOK.replace("{on_failure}", on_failure)
-        if parts == 2:
-            text = text.replace("part: second", "part: served").split("          then:\n            action")[0]
-        self.playbook = load_values_playbook(text, self.actions)
-
-    def plan_part(self, params: Part, _visit: Snapshot) -> Plan | Refused:
-        path = str(self.root / params.part)
-        now = self.now(params.part)
-        read = HostCheck(about=params.part, argv=("cat", path), expect=now)
-        inverse = () if params.part in self.lasting else (("sh", "-c", WRITE_SCRIPT, "sh", now, path),)
-        return Plan(
-            steps=(("sh", "-c", WRITE_SCRIPT, "sh", "new", path),),
-            precondition=(read,),
-            inverse=inverse,
-            verify=(read.model_copy(update={"expect": "new"}),),
-            risk=self.risks[params.part],
-            summary=f"{params.part} {now} -> new",
-            title=f"set {params.part}",
-            impact="none",
-        )
-
-    def now(self, part: str) -> str:
-        return (self.root / part).read_text().strip()
-
-    @property
-    def parts(self) -> list[str]:
-        return [self.now(part) for part in PARTS]
-
-    def writes(self, part: str) -> list[str]:
-        """What was written to a part, in order: nothing runs twice."""
-        log = self.root / f"{part}.log"
-        return log.read_text().split() if log.exists() else []
-
-    async def begun(self, bot: ChangeService, *approvers: str) -> str:
-        """A fix that these people approved, or alice alone, and whose first step is done."""
-        change = (await self.propose(bot)).change
-        for person in approvers or (ALICE,):
-            await bot.approve(change, make_slack_account(person))
-        await bot.apply_one(change)
-        return change
+from tests.fakes.changes import CrashCounter, CrashingPort, Killed
 
 
 @pytest.fixture

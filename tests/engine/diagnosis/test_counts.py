@@ -28,7 +28,7 @@ from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts
 from bot.probes.sockstat import Sockstat, SockstatFacts
 from bot.probes.sysctl_net import SysctlFacts, widen_probe
 from bot.probes.units import UnitsFacts
-from tests.actions.test_actions import NETNS_FACTS, make_blank_facts
+from tests.support.action_cases import NETNS_FACTS, make_blank_facts
 
 HOST = Host(name="node-3", address="192.0.2.13")
 

@@ -14,8 +14,8 @@ from bot.core.report.request import RunRequest
 from bot.core.sweep.sweep import SweepConfig
 from bot.engine.faults.history import FaultHistory
 from tests.engine.path.network import network
-from tests.engine.path.test_follow import run_step
-from tests.engine.path.test_proposal import Bots, only_proposal
+from tests.engine.path.proposals import Bots, only_proposal
+from tests.engine.path.scenarios import run_step
 from tests.fakes.approval import DAVE, make_slack_account
 from tests.fakes.fleet import FakeSweepConfig
 from tests.fakes.history import MemoryHistory

@@ -10,8 +10,8 @@ from bot.core.report.order import list_remote_symptoms, root_causes
 from bot.core.report.report import Report, Severity
 from bot.core.report.request import RunRequest
 from tests.engine.path.network import network
-from tests.engine.path.test_follow import run_step
-from tests.engine.path.test_proposal import ENABLE_STRICT_RP_FILTER, Bots
+from tests.engine.path.proposals import ENABLE_STRICT_RP_FILTER, Bots
+from tests.engine.path.scenarios import run_step
 from tests.fakes.approval import DAVE
 
 pytestmark = [

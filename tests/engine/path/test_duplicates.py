@@ -4,7 +4,7 @@ import pytest
 
 from bot.core.hosts.host import Host
 from tests.engine.path.lan import SWITCH, Lan, lan
-from tests.engine.path.test_names import get_host_and_cause
+from tests.engine.path.scenarios import get_host_and_cause
 
 pytestmark = pytest.mark.needs("root")
 

@@ -1,7 +1,6 @@
 """On real kernels, a diagnosis names the failing connections and their cause, and leaves healthy look-alikes alone."""
 
 import asyncio
-import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -13,14 +12,14 @@ from bot.core.report.order import root_causes
 from bot.core.report.report import HostReport, Severity
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.path.follow import FlowFollower
-from tests.engine.path.network import Network, network, playbooks
+from tests.engine.path.network import network, playbooks
+from tests.engine.path.scenarios import BRIDGE, PUBLIC_CLIENT_SETUP, SERVE, run_step
 
 pytestmark = [
     pytest.mark.needs("root"),
     pytest.mark.timeout(1_200),  # the first test to run also waits for `reports` to build and diagnose every scene
 ]
 
-TRAFFIC = Path(__file__).with_name("traffic.py")
 PLAYBOOK_NAMES = ("traffic", "retransmits", "silent-peers", "listen-queue", "packet-filter")
 
 
@@ -37,7 +36,6 @@ class Scenario:
     options: Mapping[str, object] = field(default_factory=dict)
 
 
-SERVE = "server> echo 0.0.0.0 80"
 GET = "client> get 10.66.3.2 80"
 ENABLE_CONNTRACK = "iptables-legacy -A FORWARD -m conntrack --ctstate NEW"
 DROP = "iptables-legacy -A FORWARD -p tcp --dport 80 -j DROP"
@@ -52,11 +50,6 @@ DENY_IPV6 = ("router: ip6tables-legacy -P INPUT DROP", "client> get fd00:1::1 80
 EXPIRE_CONNTRACK = (
     "router: iptables-legacy -A FORWARD -m conntrack --ctstate INVALID -j DROP; cd /proc/sys/net/netfilter;"
     "echo 3 >nf_conntrack_tcp_timeout_established; echo 0 >nf_conntrack_tcp_loose"
-)
-BRIDGE = "server: ip link add br0 up type bridge; ip link add v up master br0 type veth; ip link set veth0 up"
-PUBLIC_CLIENT_SETUP = (
-    "client: ip addr add 198.18.0.9/32 dev eth0; ip route replace default via 10.66.1.1 src 198.18.0.9",
-    "router: ip route add 198.18.0.9 via 10.66.1.2",
 )
 PUBLISHED_PORT_SETUP = (
     SERVE, DNAT + "10.66.3.2", "node: iptables-legacy -P FORWARD DROP",
@@ -222,19 +215,6 @@ BENIGN_SCENARIOS = {
 class NoStore:
     async def append(self, events):
         """The audit log has its own tests."""
-
-
-async def run_step(net: Network, step: str) -> None:
-    prefix, _, rest = step.partition(" ")
-    if prefix == "wait":
-        await asyncio.sleep(float(rest))
-    elif prefix.endswith(":"):
-        await asyncio.to_thread(net.run, prefix[:-1], rest)
-    else:  # it ends with the host's PID namespace
-        argv = ["nsenter", "-t", str(net.pids[prefix[:-1]]), "-n", "-m", "-p", sys.executable, "-IS", str(TRAFFIC)]
-        child = await asyncio.create_subprocess_exec(*argv, *rest.split(), stdout=-1)
-        assert await child.stdout.readline(), step
-        net.children.append(child)
 
 
 async def diagnose(scenario: Scenario, slots: asyncio.Semaphore) -> HostReport:

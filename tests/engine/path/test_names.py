@@ -4,18 +4,14 @@ import asyncio
 
 import pytest
 
-from bot.core.path.answer import PathReport
 from tests.engine.path.network import Network, network
+from tests.engine.path.scenarios import get_host_and_cause
 
 pytestmark = pytest.mark.needs("root", "dnsmasq")
 
 DATABASE = "db.laboratory.example:8080"
 """The length byte of a label with ten characters is a line break."""
 RECORD = "--host-record=db.laboratory.example,{}"
-
-
-def get_host_and_cause(report: PathReport) -> tuple[str | None, str | None]:
-    return report.broken_at, report.cause.id if report.cause else None
 
 
 def use_resolver(net: Network, host: str, *lines: str) -> None:

@@ -12,6 +12,7 @@ import pytest
 from bot.core.errors import RequestError
 from bot.core.path.answer import PathReport
 from tests.engine.path.network import Network, network
+from tests.engine.path.scenarios import NAT, serve_datagrams
 
 pytestmark = pytest.mark.needs("root")
 
@@ -50,19 +51,10 @@ async def serve(net: Network, address: str = "0.0.0.0", port: int = 8080) -> Non
     await net.serve(address, port)
 
 
-async def serve_datagrams(net: Network) -> None:
-    """An existing conntrack entry keeps its NAT mapping, although the rule has changed."""
-    await net.echo()
-    await asyncio.to_thread(net.run, "node", NAT.format("udp", 5353, "10.66.3.77"))
-    net.open_flow(("10.66.9.9", 5353))
-    await asyncio.to_thread(net.run, "node", "iptables-legacy -t nat -F; " + NAT.format("udp", 5353, "10.66.3.2"))
-
-
 def hosts_file(line: str) -> Sequence[Step]:
     return run_on("client", f"echo '{line}' >/etc/hosts")
 
 
-NAT = "iptables-legacy -t nat -A PREROUTING -d 10.66.9.9 -p {} --dport {} -j DNAT --to-destination {}"
 STRICT = "echo 1 >/proc/sys/net/ipv4/conf/"
 DNAT_HALF_TO_DEAD = NAT.replace(" -j", " -m statistic --mode nth --every 2 --packet 0 -j").format(
     "tcp", 8080, "10.66.3.77"

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.engine.path.lan import Lan, lan
-from tests.engine.path.test_names import get_host_and_cause
+from tests.engine.path.scenarios import get_host_and_cause
 
 pytestmark = [
     pytest.mark.needs("root"),

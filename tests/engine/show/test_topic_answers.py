@@ -16,7 +16,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.engine.show.read import choose_namespace, count_host
 from bot.engine.show.topics import TOPICS
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts
-from tests.actions.test_actions import make_blank_facts
+from tests.support.action_cases import make_blank_facts
 
 
 def read_host(topic: str, name: str, outcomes: dict) -> HostCounts:

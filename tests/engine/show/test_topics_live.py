@@ -15,7 +15,7 @@ from bot.core.report.counts import COLUMNS, MAX_LISTED_ROWS, Row
 from bot.engine.show.topics import TOPICS
 from bot.probes._listings import netns_names
 from bot.probes._listings.rows import TRUNCATED_REASON
-from tests.engine.diagnosis.test_counts_live import TOOLS, GeneratedHost, generate_host, get_pid, list_holders
+from tests.engine.diagnosis.counted_host import TOOLS, GeneratedHost, generate_host, get_pid, list_holders
 from tests.fakes.gate import GateHost
 
 pytestmark = pytest.mark.needs(

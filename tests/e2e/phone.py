@@ -1,0 +1,65 @@
+"""The demo in a browser of the size of a phone."""
+
+import re
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, Locator, Page, expect
+
+from tests.e2e.conftest import Demo
+from tests.e2e.story import PHONE, TIMEOUT_MS, click_and_confirm
+
+
+class Phone:
+    def __init__(self, page: Page, screenshot_dir: Path | None) -> None:
+        self.page = page
+        self.screenshot_dir = screenshot_dir
+        self.messages = page.get_by_role("log", name="Messages in").locator("[data-ts]")
+
+    def send_next(self, command: str, answer: str) -> Locator:
+        """Send the suggested command, and return the message that contains the answer."""
+        self.page.get_by_role("button", name=f"Next: /netdiag {command}").click()
+        self.page.get_by_role("button", name="Send", exact=True).click()
+        message = self.messages.filter(has_text=re.compile(answer)).last
+        expect(message).to_be_visible(timeout=TIMEOUT_MS)
+        self.screenshot(command.partition(" ")[0])
+        return message
+
+    def switch_to(self, name: str) -> None:
+        self.page.get_by_role("button", name="Switch user").click()
+        self.page.get_by_role("menuitem", name=name).click()
+        expect(self.page.get_by_role("button", name=f"Switch user (now {name}")).to_be_visible()
+
+    def approve(self, name: str, is_applied: Callable[[], bool]) -> None:
+        self.switch_to(name)
+        button = self.page.get_by_role("button", name="Approve")
+        expect(button).to_have_count(1, timeout=TIMEOUT_MS)
+        rollback_buttons = self.page.get_by_role("button", name="Roll back")
+        finished_changes = rollback_buttons.count()
+        click_and_confirm(self.page, self.page.locator("body"), "Approve")
+        expect(rollback_buttons).to_have_count(finished_changes + 1, timeout=TIMEOUT_MS)
+        assert is_applied()  # not earlier: while nginx restarts, there is no process to read its namespace through
+
+    def screenshot(self, name: str) -> None:
+        if self.screenshot_dir:
+            self.page.screenshot(path=self.screenshot_dir / f"tour-{name}.png")
+
+
+def wait_until(condition: Callable[[], bool]) -> None:
+    deadline = time.monotonic() + TIMEOUT_MS / 1000
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(1)
+
+
+@pytest.fixture
+def phone(browser: Browser, demo: Demo, screenshot_dir: Path | None) -> Iterator[Phone]:
+    # On a busy machine, the demo's sweep would propose the prune before the test requests it.
+    Path(demo.info["inventory"], "sweeps.yaml").write_text("sweeps: {}\n")
+    with browser.new_context(viewport=PHONE, device_scale_factor=2 if screenshot_dir else 1) as context:
+        context.set_default_timeout(TIMEOUT_MS)
+        page = context.new_page()
+        page.goto(demo.info["url"])
+        yield Phone(page, screenshot_dir)
