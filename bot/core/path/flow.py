@@ -26,6 +26,8 @@ class Flow:
     for that name, or "-" if there are none.
 
     `local` is the source address on the client, if the connection already has one.
+
+    With `has_unknown_source`, NAT outside the inventory has replaced the source, and `source` is only good for routing.
     """
 
     to: str
@@ -41,6 +43,7 @@ class Flow:
     together: int = 2
     large: int = 0
     local: str = ""
+    has_unknown_source: bool = False
 
 
 def join_known_addresses(addresses: Iterable[str], resolved: str) -> str:
@@ -53,4 +56,5 @@ def bind_flow(probe: Probe[Any], flow: Flow) -> Probe[Any]:
     """The probe with this connection in the shell variables `$flow_to`, `$flow_port`, …"""
     if not re.fullmatch(NAME, flow.card):  # a container names its own interfaces; the probe can find this one itself
         flow = replace(flow, card="")
-    return with_parameters(probe, **{f"flow_{name}": value for name, value in asdict(flow).items()})
+    parameters = {f"flow_{name}": value for name, value in asdict(flow).items() if name != "has_unknown_source"}
+    return with_parameters(probe, **parameters)

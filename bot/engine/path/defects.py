@@ -114,7 +114,11 @@ async def read_layout(
         for namespace, facts in zip(unique_namespaces, configs, strict=True)
         if facts and facts.complete
     }
-    address_by_host = {name: host.address for name, host in search.hosts.items() if is_address(host.address)}
+    address_by_host = {
+        name: inspector.private_addresses.get(name) or host.address
+        for name, host in search.hosts.items()
+        if is_address(host.address)
+    }
     return Layout(complete_configs, address_by_host, search.owners)
 
 

@@ -235,7 +235,7 @@ async def compare_answers(
             return []
         query = Flow(answer.server, DNS_PORT, "udp", pid=client.namespace.pid)
         dns_server_step = find_dns_host(
-            await find_path(inspector.look_up_route_cached, search.find, client.namespace, query)
+            await find_path(inspector.look_up_route_cached, search.find, client.namespace, query, inspector.cross_nat)
         )
         answer_source = f"DNS server {answer.server}"
     name = answer.names[0] if answer and route.to in answer.addresses else dns.name

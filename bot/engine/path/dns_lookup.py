@@ -70,7 +70,9 @@ class LookupTracer:
         if not lookup.addresses:
             return path, lookup
         flow = replace(client.flow, to=lookup.addresses[0], name="")
-        path = await find_path(self.inspector.look_up_route, self.search.find, client.namespace, flow)
+        path = await find_path(
+            self.inspector.look_up_route, self.search.find, client.namespace, flow, self.inspector.cross_nat
+        )
         first_step = path.steps[0]
         name = client.flow.to
         if isinstance(first_step.route, FlowRouteFacts):
@@ -193,7 +195,9 @@ class LookupTracer:
 
     async def _find_path(self, origin: NamespaceRef, server: str) -> NetworkPath:
         query = _build_query(origin, server)
-        return await find_path(self.inspector.look_up_route_cached, self.search.find, origin, query)
+        return await find_path(
+            self.inspector.look_up_route_cached, self.search.find, origin, query, self.inspector.cross_nat
+        )
 
     async def _query_upstreams(self, path: NetworkPath, name: str) -> Sequence[DnsAnswer]:
         dns_server_step = find_dns_host(path)

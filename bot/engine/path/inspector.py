@@ -14,6 +14,7 @@ from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.diagnosis.observe import Observer, diagnose_host
 from bot.engine.path.containers import add_engine_state
+from bot.engine.path.external_nat import ExternalNat
 from bot.engine.path.hops import (
     NOT_REQUESTED,
     InspectedHop,
@@ -33,7 +34,7 @@ from bot.probes.flow_arp import FlowArpFacts
 from bot.probes.flow_attempts import BURST_SIZE, FlowAttemptsFacts
 from bot.probes.flow_config import FlowConfigFacts
 from bot.probes.flow_dns import FlowDnsFacts
-from bot.probes.flow_filter import FlowFilterFacts, subtract_counters
+from bot.probes.flow_filter import FlowFilterFacts, subtract_counters, with_unknown_source
 from bot.probes.flow_route import FlowRouteFacts
 from bot.probes.flow_routing import FlowRoutingFacts
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance
@@ -75,6 +76,11 @@ class HopInspector:
     """The first result of each DNS lookup, by namespace and name."""
     changes: RecentChanges | None = None
     """What has changed on each host since earlier visits; None without a store."""
+    private_addresses: dict[str, str] = field(default_factory=dict)
+    """The address to which one-to-one NAT maps the inventory address of a host; empty if there is no such NAT."""
+
+    async def cross_nat(self, server: NamespaceRef, flow: Flow, senders: Sequence[NamespaceRef]) -> Flow | None:
+        return await ExternalNat(self.hosts, self._visit, self.private_addresses).translate(server, flow, senders)
 
     async def look_up_route_cached(self, namespace: NamespaceRef, flow: Flow) -> FlowRouteFacts | Unknown:
         route = self.routes.get((namespace, flow)) or await self.look_up_route(namespace, flow)
@@ -295,6 +301,8 @@ class HopInspector:
     ) -> VisitResult:
         probes = self.observer.probes
         flow_probes = {name: bind_flow(probes[name], flow) for name in probe_names if name.startswith("flow_")}
+        if flow.has_unknown_source and "flow_filter" in flow_probes:
+            flow_probes["flow_filter"] = with_unknown_source(flow_probes["flow_filter"])
         observer = replace(self.observer, window=window, probes={**probes, **flow_probes})
         visit = await observer.visit(self.hosts[namespace.host], probe_names)
         if isinstance(visit, HostFailure):

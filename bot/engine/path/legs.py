@@ -168,7 +168,13 @@ class _Surveyor:
 
     async def add_tunnel(self, leg: Leg) -> None:
         underlay_flow = Flow(leg.route.tunnel_remote, leg.route.tunnel_port, "udp", pid=leg.namespace.pid)
-        path = await find_path(self.inspector.look_up_route_cached, self.search.find, leg.namespace, underlay_flow)
+        path = await find_path(
+            self.inspector.look_up_route_cached,
+            self.search.find,
+            leg.namespace,
+            underlay_flow,
+            self.inspector.cross_nat,
+        )
         routed_steps = _list_routed_steps(path.steps)
         await self.add_requests(routed_steps)
         for routed_step in routed_steps[1:]:  # rp_filter needs a route to the source, although a tunnel has no replies
@@ -192,6 +198,9 @@ class _Surveyor:
         if owner is None or not dead_end.step.source:
             return ()
         namespace, _ = owner
+        is_public_address = dead_end.target == self.search.hosts[namespace.host].address
+        if is_public_address and self.inspector.private_addresses.get(namespace.host):
+            return ()  # behind NAT, the source address means something else
         flow = Flow(dead_end.step.source, pid=namespace.pid)
         path = await find_path(self.inspector.look_up_route_cached, self.search.find, namespace, flow)
         return _list_routed_steps(path.steps)

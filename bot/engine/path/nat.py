@@ -36,7 +36,9 @@ async def follow_translations(
         hop = hops[index]
         if endpoints := find_translations(hop):
             upstream_steps = [hop.step for hop in hops[: index + 1]]
-            translated_path = await follow_nat(inspector.look_up_route_cached, search.find, upstream_steps, endpoints)
+            translated_path = await follow_nat(
+                inspector.look_up_route_cached, search.find, upstream_steps, endpoints, inspector.cross_nat
+            )
             path = replace(translated_path, endpoints=[*path.endpoints, *translated_path.endpoints])
             downstream_hops = [inspector.build_hop(step, attempts) for step in path.steps[index + 1 :]]
             downstream_hops = await inspector.inspect(downstream_hops)

@@ -16,6 +16,8 @@ MAX_BACKENDS = 4
 LookUpRoute = Callable[[NamespaceRef, Flow], Awaitable[FlowRouteFacts | Unknown]]
 FindOwner = Callable[[str, str, NamespaceRef], Awaitable[tuple[NamespaceRef, str] | None]]
 """Finds the owner of a next hop, given its address, its MAC address and the sending host."""
+CrossNat = Callable[[NamespaceRef, Flow, Sequence[NamespaceRef]], Awaitable[Flow | None]]
+"""Finds how a connection arrives at a server behind one-to-one NAT, given the hops before it. None without such NAT."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +74,13 @@ class NetworkPath:
     endpoints: Sequence[NatEndpoint] = ()
 
 
-async def find_path(look_up_route: LookUpRoute, find_owner: FindOwner, start: NamespaceRef, flow: Flow) -> NetworkPath:
+async def find_path(
+    look_up_route: LookUpRoute,
+    find_owner: FindOwner,
+    start: NamespaceRef,
+    flow: Flow,
+    cross_nat: CrossNat | None = None,
+) -> NetworkPath:
     """Follow the connection from where it begins, through translations and virtual services, to its servers."""
     route = await look_up_route(start, flow)
     if isinstance(route, Unknown) or not route.addresses:
@@ -85,13 +93,16 @@ async def find_path(look_up_route: LookUpRoute, find_owner: FindOwner, start: Na
         role = Role.ROUTER
     # Only the client resolves the name. On the server it may lead elsewhere, such as to Debian's 127.0.1.1.
     first_step = RouteStep(start, replace(flow, to=route.to, name=route.name), role, route)
-    return await _follow(
-        look_up_route, find_owner, [first_step], replace(first_step.flow, source=first_step.source, name="", local="")
-    )
+    outgoing_flow = replace(first_step.flow, source=first_step.source, name="", local="")
+    return await _follow(look_up_route, find_owner, [first_step], outgoing_flow, cross_nat)
 
 
 async def follow_nat(
-    look_up_route: LookUpRoute, find_owner: FindOwner, steps: Sequence[RouteStep], endpoints: Sequence[NatEndpoint]
+    look_up_route: LookUpRoute,
+    find_owner: FindOwner,
+    steps: Sequence[RouteStep],
+    endpoints: Sequence[NatEndpoint],
+    cross_nat: CrossNat | None = None,
 ) -> NetworkPath:
     """Follow a connection on from the last of these hosts, which translates it or spreads it over servers."""
     nat_step = steps[-1]
@@ -101,7 +112,7 @@ async def follow_nat(
         translated_flow = endpoint.translate(nat_step.flow)
         start = replace(nat_step, flow=translated_flow, route=await look_up_route(nat_step.namespace, translated_flow))
         outgoing_flow = replace(translated_flow, source=endpoint.source, local="")
-        path = await _follow(look_up_route, find_owner, [*steps[:-1], start], outgoing_flow)
+        path = await _follow(look_up_route, find_owner, [*steps[:-1], start], outgoing_flow, cross_nat)
         new_steps = path.steps[len(steps) :]
         if (
             not new_steps and _is_local(start) and translated_flow != nat_step.flow
@@ -143,7 +154,13 @@ async def find_return_path(
     return (await _follow(look_up_route, find_owner, [start], reply_flow)).steps[1:]
 
 
-async def _follow(look_up_route: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep], flow: Flow) -> NetworkPath:
+async def _follow(
+    look_up_route: LookUpRoute,
+    find_owner: FindOwner,
+    steps: list[RouteStep],
+    flow: Flow,
+    cross_nat: CrossNat | None = None,
+) -> NetworkPath:
     gaps: list[str] = []
     while len(steps) < MAX_HOPS:
         sender = steps[-1].namespace
@@ -151,7 +168,9 @@ async def _follow(look_up_route: LookUpRoute, find_owner: FindOwner, steps: list
         if isinstance(route, Unknown) or route.forth.outcome == "refused":
             break
         if route.forth.outcome == "local":
-            remaining_path = await _follow_real_servers(look_up_route, find_owner, steps, flow, route)
+            remaining_path = await _follow_real_servers(
+                look_up_route, find_owner, steps, flow, route, cross_nat=cross_nat
+            )
             return NetworkPath(remaining_path.steps, [*gaps, *remaining_path.gaps], remaining_path.endpoints)
         next_hop = route.forth.next_hop
         namespace, interface = await find_owner(next_hop, route.forth.mac, sender) or (None, "")
@@ -172,6 +191,18 @@ async def _follow(look_up_route: LookUpRoute, find_owner: FindOwner, steps: list
             next_hop = flow.to
         flow = replace(flow, card=interface, via=next_hop, pid=namespace.pid)
         next_route = await look_up_route(namespace, flow)
+        is_foreign = (
+            isinstance(next_route, FlowRouteFacts) and next_route.forth.outcome != "local" and not next_route.virtual
+        )
+        senders = [step.namespace for step in steps]
+        if is_foreign and cross_nat and (translated_flow := await cross_nat(namespace, flow, senders)):
+            gaps.append(
+                f"SSH to {flow.to} arrives at {translated_flow.to} on {namespace.host}, so one-to-one NAT is assumed. "
+                "Its rules and security groups were not checked"
+            )
+            flow = translated_flow
+            next_hop = flow.to
+            next_route = await look_up_route(namespace, flow)
         is_local = isinstance(next_route, FlowRouteFacts) and next_route.forth.outcome == "local"
         is_server = is_local or flow.to == next_hop
         is_misdelivered = await _is_misdelivered(look_up_route, namespace, flow, next_route)
@@ -201,11 +232,17 @@ async def _is_misdelivered(
 
 
 async def _follow_real_servers(
-    look_up_route: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep], flow: Flow, route: FlowRouteFacts
+    look_up_route: LookUpRoute,
+    find_owner: FindOwner,
+    steps: list[RouteStep],
+    flow: Flow,
+    route: FlowRouteFacts,
+    *,
+    cross_nat: CrossNat | None,
 ) -> NetworkPath:
     """The path ends here, or at the real servers of the virtual service that lives here."""
     if not route.servers:
         return NetworkPath(steps)
     director = replace(steps[-1], role=Role.DIRECTOR)
     endpoints = [NatEndpoint(flow.source, server.address, server.port) for server in route.servers if server.weight > 0]
-    return await follow_nat(look_up_route, find_owner, [*steps[:-1], director], endpoints)
+    return await follow_nat(look_up_route, find_owner, [*steps[:-1], director], endpoints, cross_nat)

@@ -71,7 +71,9 @@ async def _follow_nat_rules(
     """The path behind the first host whose NAT rules translate the destination."""
     for count, step in enumerate(steps, 1):
         if endpoints := list_backends(step, inspector.firewalls.get((step.namespace, step.flow))):
-            path = await follow_nat(inspector.look_up_route_cached, search.find, steps[:count], endpoints)
+            path = await follow_nat(
+                inspector.look_up_route_cached, search.find, steps[:count], endpoints, inspector.cross_nat
+            )
             await inspector.find_rate_limit(path.steps[count:])
             return path.steps
     return steps

@@ -16,6 +16,8 @@ def premises_hold(finding: Finding, step: RouteStep, results: Sequence[AttemptRe
         return False  # no packet left the client
     if has_dnat and assumes(finding, Premise.NO_DNAT):
         return False
+    if step.flow.has_unknown_source and assumes(finding, Premise.NO_SNAT):
+        return False
     if step.is_destination and not has_dnat and assumes(finding, Premise.ROUTED_THROUGH):
         return False
     traits = get_traits(finding)

@@ -211,7 +211,7 @@ class PathService:
             await search.query_hosts([host])
             if observed.direction == "inbound":
                 return await find_inbound_path(inspector, search, origin, flow), Lookup()
-            return await find_path(inspector.look_up_route, search.find, origin, flow), Lookup()
+            return await find_path(inspector.look_up_route, search.find, origin, flow, inspector.cross_nat), Lookup()
         if question.namespace:
             await search.query_hosts([host])
             origin = _find_named_namespace(host.name, question.namespace, search)
@@ -225,7 +225,7 @@ class PathService:
         else:
             name = ""
         flow = Flow(to=to, port=question.port or 0, protocol=question.protocol, pid=origin.pid, name=name)
-        path = await find_path(inspector.look_up_route, search.find, origin, flow)
+        path = await find_path(inspector.look_up_route, search.find, origin, flow, inspector.cross_nat)
         tracer = LookupTracer(
             inspector, search, may_send=lambda in_inventory: bool(question.port) and (in_inventory or allow_external())
         )
@@ -233,7 +233,9 @@ class PathService:
         if not question.port or question.address or await self._is_in_inventory(path, search) or allow_external():
             return path, lookup
         if name:
-            path = await find_path(inspector.look_up_route, search.find, origin, replace(flow, name=""))
+            path = await find_path(
+                inspector.look_up_route, search.find, origin, replace(flow, name=""), inspector.cross_nat
+            )
         if not await self._is_in_inventory(path, search):
             raise RequestError(
                 f"{path.steps[0].flow.to} is outside the inventory, so only users in policy.yaml may test connections "

@@ -33,7 +33,7 @@ async def inspect_tunnels(
     hops = []
     for tunnel in _list_tunnels(hop):
         flow = Flow(tunnel.address, tunnel.port, "udp", pid=hop.namespace.pid)
-        steps = (await find_path(inspector.look_up_route, search.find, hop.namespace, flow)).steps
+        steps = (await find_path(inspector.look_up_route, search.find, hop.namespace, flow, inspector.cross_nat)).steps
         route = steps[0].route
         # A tunnel that has the default route sends its own packets by a firewall mark, which the lookup lacks.
         if isinstance(route, FlowRouteFacts) and route.forth.interface == tunnel.interface:

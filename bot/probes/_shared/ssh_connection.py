@@ -39,6 +39,8 @@ class SshConnection(Facts):
     """Source address of the connection, such as a jump host's; empty when unknown."""
     device: str
     """Interface of the route to the peer; empty when unknown."""
+    address: str = ""
+    """Local address of the connection, which behind NAT is not the one that netdiag connects to; empty when unknown."""
 
 
 LIST_ANCESTORS = read_script(__name__, "ssh_connection.list_ancestors.awk")
@@ -78,11 +80,11 @@ def _parse_lines(lines: Sequence[str]) -> SshConnection:
         raise ParseError("the processes of the visit or their connection are missing")
     processes = [_parse_process(line) for line in rows_by_kind["process"]]
     connection_text = rows_by_kind["connection"][0]
-    peer = device = ""
+    peer = device = address = ""
     port = None
     if connection := _CONNECTION.fullmatch(connection_text):
         # The zone of a link-local address is its interface.
-        peer, device, _, _, port_text = connection.groups(default="")
+        peer, device, address, _, port_text = connection.groups(default="")
         port = parse_number(port_text)
     elif not connection_text and not any(process.name in SSH_SERVERS for process in processes):
         port = 0
@@ -96,6 +98,7 @@ def _parse_lines(lines: Sequence[str]) -> SshConnection:
         port=port,
         peer=peer,
         device=sanitize_text(device, 15),
+        address=address,
     )
 
 

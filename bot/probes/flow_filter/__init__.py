@@ -8,8 +8,9 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from functools import partial
 from ipaddress import ip_address
-from typing import Annotated, Literal, TypeVar
+from typing import Annotated, Any, Literal, TypeVar
 
 from pydantic import Field, computed_field
 
@@ -189,7 +190,7 @@ _Rule = TypeVar("_Rule", bound=FlowDenial)
 _LEGACY_DENIAL_LINE = re.compile(r"deny\t(-|\d{1,20})\t([^\t]+)\t([^\t]+)\t([^\t]+)\t[^\t]*\t(.+)")
 
 
-def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FlowFilterFacts:  # noqa: ARG001
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts, *, knows_source: bool = True) -> FlowFilterFacts:  # noqa: ARG001
     """Parse and evaluate the rules. Raises ParseError, or NotApplicable if no connection was given."""
     text = readings[-1].text.strip("\n")
     if text == "unasked":
@@ -215,6 +216,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FlowFilterFa
         packet = _parse_packet(lines[0], routes)
     except ValueError:
         raise ParseError(f"expected a connection and its routes, got {lines[0][:60]!r}") from None
+    if not knows_source:
+        packet = replace(packet, source=None)
     ruleset = parse_ruleset([line for line in lines[1:] if not line.startswith("route ")])
     traversal = PacketTraversal(ruleset, routes, routes_by_mark="marks" in lines)
     decision = decide(traversal, packet)
@@ -234,6 +237,11 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FlowFilterFa
             "denies_established": bool(list_certain_denials(ruleset, routes, established_packet)),
         }
     )
+
+
+def with_unknown_source(probe: Probe[Any]) -> Probe[Any]:
+    """The probe for a connection whose source address is unknown, so that a rule which tests it only may match."""
+    return replace(probe, parse=partial(parse, knows_source=False))
 
 
 def _parse_packet(line: str, routes: dict[Address, Route]) -> Packet:
