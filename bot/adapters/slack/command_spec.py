@@ -31,6 +31,18 @@ class Access(Enum):
     APPROVER = "Approver"
 
 
+class HelpGroup(Enum):
+    """The headings of `help all`, in order."""
+
+    DIAGNOSE = "Find the cause"
+    INSPECT = "Inspect hosts"
+    CHANGE = "Request a change"
+    APPROVE = "Approve, roll back or stop changes"
+    HISTORY = "See what happened"
+    NOISE = "Reduce noise"
+    OPERATE = "Manage netdiag"
+
+
 class JobKind(StrEnum):
     """The kind of the inbox job, which decides how it is queued and resumed. The values are stored."""
 
@@ -62,6 +74,7 @@ class CommandSpec:
 
     name: str
     word: CommandWord
+    group: HelpGroup
     label: str
     """The task, as help shows it. Typed as a request, it must lead to this command."""
     example: str

@@ -1,13 +1,13 @@
 """The table of Slack commands. Parsing, dispatch, help and the reference page all come from it.
 
-Help lists the commands in this order. If a sentence fits two equally well, the earlier one is offered first.
+Help lists each group's commands in this order. If a sentence fits two equally well, the earlier one is offered first.
 """
 
 from collections.abc import Mapping
 
 from bot.adapters.slack import show_syntax, syntax
 from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.command_spec import Access, Arguments, CommandSpec, JobKind
+from bot.adapters.slack.command_spec import Access, Arguments, CommandSpec, HelpGroup, JobKind
 from bot.adapters.slack.grammar import control_syntax
 from bot.adapters.slack.phrasing import collectors
 from bot.adapters.slack.phrasing.vocabulary import (
@@ -60,6 +60,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="diagnose",
         word=CommandWord.RUN,
+        group=HelpGroup.DIAGNOSE,
         label="Diagnose a host",
         example="diagnose web-1",
         arguments=Arguments(
@@ -83,6 +84,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="path",
         word=CommandWord.PATH,
+        group=HelpGroup.DIAGNOSE,
         label="Test a connection",
         example="path web-1 db-1:5432",
         arguments=Arguments("FROM TO:PORT|URL [capture]", syntax.parse_path, collectors.collect_path, single_host=True),
@@ -113,6 +115,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="show",
         word=CommandWord.SHOW,
+        group=HelpGroup.INSPECT,
         label="Show routes, firewall, logs and more",
         example="show web-1 routes",
         arguments=Arguments("TARGET TOPIC [FILTER] [netns=POD]", show_syntax.parse_show, show_syntax.collect_show),
@@ -126,6 +129,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="sockets",
         word=CommandWord.SOCKETS,
+        group=HelpGroup.INSPECT,
         label="Count socket fds",
         example="sockets web-1",
         arguments=_TARGET,
@@ -144,6 +148,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="queues",
         word=CommandWord.QUEUES,
+        group=HelpGroup.INSPECT,
         label="Check listen queues",
         example="queues web-1",
         arguments=_TARGET,
@@ -157,6 +162,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="sysctl",
         word=CommandWord.SYSCTL,
+        group=HelpGroup.INSPECT,
         label="Show a sysctl",
         example="sysctl web-1 somaxconn",
         arguments=Arguments("TARGET [KEY]", TargetSyntax(extra=r".+"), collectors.collect_key),
@@ -174,6 +180,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="set",
         word=CommandWord.PROPOSE,
+        group=HelpGroup.CHANGE,
         label="Set a sysctl",
         example="set web-1 net.core.somaxconn=4096 because INC-42",
         arguments=_build_change_arguments("sysctl.set", "HOST KEY=VALUE because REASON"),
@@ -193,6 +200,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="ipvs-table",
         word=CommandWord.IPVS_TABLE,
+        group=HelpGroup.INSPECT,
         label="Show the IPVS table",
         example="ipvs-table lb-1",
         arguments=Arguments("TARGET [ADDRESS]", TargetSyntax(extra=r"[\d\[].*|.*[:*].*"), collectors.collect_address),
@@ -211,6 +219,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="prune",
         word=CommandWord.PROPOSE,
+        group=HelpGroup.CHANGE,
         label="Prune an IPVS real server",
         example="prune lb-1 10.96.0.10:80 10.244.1.7:80 because INC-42",
         arguments=_build_change_arguments("ipvs.prune", "HOST SERVICE SERVER because REASON"),
@@ -231,6 +240,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="timeouts",
         word=CommandWord.PROPOSE,
+        group=HelpGroup.CHANGE,
         label="Set IPVS timeouts",
         example="timeouts lb-1 tcpfin=30 because INC-42",
         arguments=_build_change_arguments("ipvs.timeouts", "HOST [TCP TCPFIN UDP] [tcpfin=30s ...] because REASON"),
@@ -244,6 +254,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="restart",
         word=CommandWord.PROPOSE,
+        group=HelpGroup.CHANGE,
         label="Restart a service",
         example="restart web-1 nginx because INC-42",
         arguments=_build_change_arguments("service.restart", "HOST SERVICE because REASON"),
@@ -261,6 +272,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="script",
         word=CommandWord.PROPOSE,
+        group=HelpGroup.CHANGE,
         label="Run a declared script",
         example="script web-1 unban address=203.0.113.9 because INC-42",
         arguments=_build_change_arguments("script.run", "HOST NAME [NAME=VALUE ...] because REASON"),
@@ -277,6 +289,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="propose",
         word=CommandWord.PROPOSE,
+        group=HelpGroup.CHANGE,
         label="Request any other change",
         example="propose",
         arguments=_build_change_arguments("", "HOST ACTION [NAME=VALUE ...] because REASON"),
@@ -298,6 +311,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="approve",
         word=CommandWord.APPROVE,
+        group=HelpGroup.APPROVE,
         label="Find pending approvals",
         example="approve",
         arguments=_CHANGE_FILTER,
@@ -318,6 +332,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="rollback",
         word=CommandWord.UNDO,
+        group=HelpGroup.APPROVE,
         label="Roll back a change",
         example="rollback web-1",
         arguments=Arguments("[TARGET|ID] [last] [KEYWORD]", syntax.parse_rollback_command),
@@ -339,6 +354,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="halt",
         word=CommandWord.HALT,
+        group=HelpGroup.APPROVE,
         label="Stop all changes",
         example="halt bad rollout",
         arguments=Arguments("[because] REASON", control_syntax.parse_halt),
@@ -359,6 +375,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="resume",
         word=CommandWord.RESUME,
+        group=HelpGroup.APPROVE,
         label="Allow changes again",
         example="resume",
         arguments=Arguments("", control_syntax.parse_resume),
@@ -378,6 +395,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="watch",
         word=CommandWord.RUN,
+        group=HelpGroup.DIAGNOSE,
         label="Watch for an intermittent fault",
         example="watch web-1 for 2m",
         arguments=Arguments("TARGET [PLAYBOOK ...] [for 2m]", syntax.parse_watch_command, collectors.collect_watch),
@@ -395,6 +413,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="again",
         word=CommandWord.AGAIN,
+        group=HelpGroup.DIAGNOSE,
         label="Repeat the thread's diagnosis",
         example="again",
         arguments=_IN_THREAD,
@@ -410,6 +429,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="evidence",
         word=CommandWord.EVIDENCE,
+        group=HelpGroup.DIAGNOSE,
         label="Show the evidence for the thread's diagnosis",
         example="evidence",
         arguments=_IN_THREAD,
@@ -427,6 +447,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="hosts",
         word=CommandWord.HOSTS,
+        group=HelpGroup.INSPECT,
         label="List hosts and their status",
         example="hosts",
         arguments=Arguments("[TARGET]", TargetSyntax(required=False, from_thread=False), collectors.collect_filter),
@@ -447,6 +468,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="pods",
         word=CommandWord.PODS,
+        group=HelpGroup.INSPECT,
         label="List a node's pods",
         example="pods web-1",
         arguments=_TARGET,
@@ -459,6 +481,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="changes",
         word=CommandWord.CHANGES,
+        group=HelpGroup.HISTORY,
         label="List recent changes",
         example="changes web-1",
         arguments=_TARGET_FILTER,
@@ -479,6 +502,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="audit",
         word=CommandWord.AUDIT,
+        group=HelpGroup.HISTORY,
         label="Search the audit log",
         example="audit web-1 by alice since 2d",
         arguments=Arguments(syntax.AUDIT_USAGE, syntax.parse_audit, collectors.collect_audit_filters),
@@ -501,6 +525,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="diff",
         word=CommandWord.DIFF,
+        group=HelpGroup.HISTORY,
         label="Show configuration changes",
         example="diff web-1 2h",
         arguments=Arguments("HOST [2h]", TargetSyntax(extra=_TIME), collectors.collect_period, single_host=True),
@@ -518,6 +543,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="timeline",
         word=CommandWord.TIMELINE,
+        group=HelpGroup.HISTORY,
         label="Show recent events",
         example="timeline web-1 2h",
         arguments=Arguments("TARGET [2h]", TargetSyntax(extra=_TIME), collectors.collect_period),
@@ -536,6 +562,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="history",
         word=CommandWord.HISTORY,
+        group=HelpGroup.HISTORY,
         label="Show two weeks of history",
         example="history web-1",
         arguments=Arguments(
@@ -558,6 +585,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="silence",
         word=CommandWord.SILENCE,
+        group=HelpGroup.NOISE,
         label="Silence notifications",
         example="silence web-1 for 2h because maintenance",
         arguments=Arguments(silence.USAGE, control_syntax.parse_silence),
@@ -578,6 +606,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="silences",
         word=CommandWord.SILENCES,
+        group=HelpGroup.NOISE,
         label="List silences",
         example="silences",
         arguments=_NO_ARGUMENTS,
@@ -598,6 +627,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="unsilence",
         word=CommandWord.UNSILENCE,
+        group=HelpGroup.NOISE,
         label="End a silence",
         example="unsilence s3f9a2c",
         arguments=_ID,
@@ -612,6 +642,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="expect",
         word=CommandWord.EXPECT,
+        group=HelpGroup.NOISE,
         label="Accept one finding as expected",
         example="expect web-1 connections-failing to=10.0.0.9:514 because retired",
         arguments=Arguments(silence.EXPECT_USAGE, control_syntax.parse_expect),
@@ -625,6 +656,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="expected",
         word=CommandWord.EXPECTED,
+        group=HelpGroup.NOISE,
         label="List expected findings",
         example="expected",
         arguments=_TARGET_FILTER,
@@ -637,6 +669,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="unexpect",
         word=CommandWord.UNEXPECT,
+        group=HelpGroup.NOISE,
         label="Remove an expected finding",
         example="unexpect s3f9a2c",
         arguments=_ID,
@@ -650,6 +683,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="sweeps",
         word=CommandWord.SWEEPS,
+        group=HelpGroup.OPERATE,
         label="List sweeps",
         example="sweeps",
         arguments=_NO_ARGUMENTS,
@@ -666,6 +700,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="sweep",
         word=CommandWord.SWEEP,
+        group=HelpGroup.OPERATE,
         label="Run, pause or resume a sweep",
         example="sweep nightly pause 2h router move",
         arguments=Arguments("NAME now | pause 2h REASON | resume", control_syntax.parse_sweep),
@@ -680,6 +715,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="playbooks",
         word=CommandWord.PLAYBOOKS,
+        group=HelpGroup.OPERATE,
         label="List playbooks",
         example="playbooks",
         arguments=_NO_ARGUMENTS,
@@ -696,6 +732,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="status",
         word=CommandWord.STATUS,
+        group=HelpGroup.OPERATE,
         label="Check netdiag itself",
         example="status",
         arguments=_NO_ARGUMENTS,
@@ -714,6 +751,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="help",
         word=CommandWord.HELP,
+        group=HelpGroup.OPERATE,
         label="Show help",
         example="help all",
         arguments=Arguments("[all]", syntax.parse_help, collectors.collect_help),
@@ -735,6 +773,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="",
         word=CommandWord.FORM,
+        group=HelpGroup.DIAGNOSE,
         label="Open the diagnosis form",
         example="",
         arguments=_NO_ARGUMENTS,

@@ -109,6 +109,18 @@ def test_the_short_help_lists_the_everyday_commands(name: str) -> None:
     assert f"/netdiag {name}" in help_message("/netdiag").text
 
 
+def test_the_full_help_lists_every_command_once_under_a_heading() -> None:
+    groups = [block["elements"] for block in help_message("/netdiag", full=True).blocks if block["type"] == "rich_text"]
+    examples_by_heading = {
+        heading["elements"][0]["text"]: [row["elements"][-1]["text"] for row in rows["elements"]]
+        for heading, rows in groups
+    }
+    assert "rollback web-1" in examples_by_heading["Approve, roll back or stop changes"]
+    assert all(3 <= len(examples) <= 8 for examples in examples_by_heading.values())
+    listed_examples = [example for examples in examples_by_heading.values() for example in examples]
+    assert sorted(listed_examples) == sorted(spec.example for spec in COMMANDS if spec.name)
+
+
 def test_every_command_that_changes_state_is_strict() -> None:
     assert {spec.name for spec in COMMANDS if spec.is_strict} == {
         "rollback",

@@ -1,12 +1,13 @@
 """Builds the short answers: help, lists, status and errors. No I/O."""
 
 import re
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import groupby
 
 from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.command_spec import CommandSpec, HelpGroup
 from bot.adapters.slack.command_table import BY_NAME, COMMANDS
 from bot.adapters.slack.phrasing.help_topics import HelpTopic
 from bot.adapters.slack.views.blocks import (
@@ -95,13 +96,15 @@ class PastRun:
 
 
 def help_message(name: str, *, full: bool = False) -> Message:
-    tasks = [(spec.label, spec.example) for spec in COMMANDS if spec.name and (full or spec.essential)]
-    rows = [text_line(f"{task}: ", text_run(example, code=True)) for task, example in tasks]
-    blocks: list[Block] = [
-        header_block(f"Type {name}, then a command or a question"),
-        rich_text_block(bullet_list(rows)),
-    ]
-    if not full:
+    specs = [spec for spec in COMMANDS if spec.name and (full or spec.essential)]
+    blocks: list[Block] = [header_block(f"Type {name}, then a command or a question")]
+    if full:
+        blocks += (
+            rich_text_block(bold_line(group.value), _list_examples(spec for spec in specs if spec.group is group))
+            for group in HelpGroup
+        )
+    else:
+        blocks.append(rich_text_block(_list_examples(specs)))
         blocks.append(actions_block(build_button(RUN_AGAIN, "All commands", "help all")))
     blocks.append(
         context_block(
@@ -110,7 +113,11 @@ def help_message(name: str, *, full: bool = False) -> Message:
             " the host: why, again, queues, rollback, what changed."
         )
     )
-    return Message(fallback_text("netdiag help", *(f"{name} {example}" for _, example in tasks)), tuple(blocks))
+    return Message(fallback_text("netdiag help", *(f"{name} {spec.example}" for spec in specs)), tuple(blocks))
+
+
+def _list_examples(specs: Iterable[CommandSpec]) -> Element:
+    return bullet_list(text_line(f"{spec.label}: ", text_run(spec.example, code=True)) for spec in specs)
 
 
 def topic_message(topic: HelpTopic) -> Message:
