@@ -97,6 +97,7 @@ nav:
       - changelog.md
   - Contribute:
       - contribute.md
+      - contributing/architecture.md
       - contributing/development.md
       - contributing/vocabulary.md
       - contributing/extending.md

@@ -1,5 +1,6 @@
 """The examples of docs/contributing/extending.md are added to a checkout verbatim, and used on a real kernel."""
 
+import fnmatch
 import json
 import os
 import re
@@ -12,6 +13,10 @@ from pathlib import Path
 import pytest
 
 from tests.support.guide import EXAMPLES, GUIDE, ROOT
+
+SOURCE_DIRECTORIES = r"bot|tests|playbooks|netdiag_demo|docs|\.ci|core|engine|adapters|cli|app"
+FILES_TO_CREATE = ("routing-loop.yaml", "tests/compat/programs/X.Y.Z")
+"""The guide tells the reader to create these."""
 
 HOSTS = "hosts: {here: {transport: local, sudo: false}}\n"
 POLICY = """
@@ -105,7 +110,28 @@ def test_the_finding_its_offer_and_the_command_work_on_a_kernel(checkout: Path) 
     assert run(checkout, [*netdiag, "ttl", "here"]).stdout == "here 8\n"
 
 
-def test_every_path_mentioned_in_the_guide_exists() -> None:
-    mentioned_paths = re.findall(r"`((?:bot|tests|playbooks|core|engine|adapters|cli)/[\w/]+(?:\.py)?)`", GUIDE)
-    assert len(mentioned_paths) > 30
-    assert [name for name in mentioned_paths if not any((ROOT / base / name).exists() for base in ("", "bot"))] == []
+def list_named_files(guide: str) -> set[str]:
+    """The files and directories that a text names in code style, with `*` for the placeholder NAME."""
+    spans = re.findall(r"`([\w.*/-]+)`", re.sub(r"(?s)```.*?```", "", guide))
+    is_path = re.compile(rf"(?:{SOURCE_DIRECTORIES})/.*|\w.*\.(?:py|sh|awk|tsv|txt|md|yml|yaml|toml)").fullmatch
+    return {span.rstrip("/").replace("NAME", "*") for span in spans if is_path(span)}
+
+
+def list_missing_files(guide: str) -> list[str]:
+    """A name can be relative to any directory, as in "`lifecycle.py` and `hold.py` beside it"."""
+    directories = ("bot", "deploy", "docs", "inventory", "netdiag_demo", "playbooks", "tests", ".ci", ".github")
+    files = [*ROOT.iterdir(), *(file for directory in directories for file in (ROOT / directory).rglob("*"))]
+    paths = [file.as_posix() for file in files if "__pycache__" not in file.parts]
+    return sorted(name for name in list_named_files(guide) if not fnmatch.filter(paths, f"*/{name}"))
+
+
+def test_every_file_named_in_the_guide_exists() -> None:
+    assert len(list_named_files(GUIDE)) > 100
+    assert list_missing_files(GUIDE) == sorted(FILES_TO_CREATE)
+
+
+def test_a_moved_file_is_noticed() -> None:
+    assert list_missing_files("`core/sweep/scheduler.py`, `scheduler.py`, `gone.sh`") == [
+        "core/sweep/scheduler.py",
+        "gone.sh",
+    ]
