@@ -41,7 +41,8 @@ def checkout(tmp_path_factory: pytest.TempPathFactory) -> Path:
     directory = tmp_path_factory.mktemp("development")
     for part in ("bot", "netdiag_demo", "playbooks", "tests"):
         shutil.copytree(ROOT / part, directory / part)
-    shutil.copy(ROOT / "pyproject.toml", directory)
+    for file in ("pyproject.toml", "netdiag_launcher.py"):
+        shutil.copy(ROOT / file, directory)
     for name, text in EXAMPLES.items():
         (directory / name).parent.mkdir(parents=True, exist_ok=True)
         (directory / name).write_text(text, "utf-8")

@@ -3,7 +3,7 @@
 Each row of `moved.tsv` has an old module or name, a tab, and its current location. Update the right side when you move
 it again. Names and submodules that moved with their module need no row. A removed module is created on import. A module
 that still exists, perhaps as a package, also resolves its old names. `renames.py` does the same for members and
-parameters. The demo keeps its own tables.
+parameters. The demo keeps its own tables. `bot/_startup.py` decides whether a process needs any of this.
 """
 
 import sys
@@ -44,9 +44,14 @@ def _find_successor(module: str) -> str | None:
 def _load_moved(module: str, name: str) -> Any:
     """Resolve an old name of `module`. Raises AttributeError if there is no such name."""
     new_module, _, new_name = MOVED.get(f"{module}:{name}", f"{_find_successor(module)}:{name}").partition(":")
-    value = getattr(import_module(new_module), new_name)
+    value = _resolve(new_module, new_name)
     warnings.warn(f"{module}.{name} is {new_module}.{new_name} now", DeprecationWarning, stacklevel=3)
-    return restore_result(value, RENAMED.get(new_module, {}).get(new_name))
+    return value
+
+
+def _resolve(module: str, name: str) -> Any:
+    """The current value of a name, as its old name gave it."""
+    return restore_result(getattr(import_module(module), name), RENAMED.get(module, {}).get(name))
 
 
 def _moved_with_module(module: str, name: str) -> bool:
@@ -77,12 +82,17 @@ class _ChangedModule(ModuleType):
 
     @property
     def __all__(self) -> list[str]:
-        """What `from module import *` imports, including the old names of what was renamed in this module."""
+        """What `from module import *` imports, including the old names of what was renamed in this module.
+
+        They are bound here, so that the import does not warn about names that the program may never use.
+        """
         prefix = f"{self.__name__}:"
         names = list(vars(self).get("__all__") or (name for name in vars(self) if not name.startswith("_")))
         for old, new in MOVED.items():
             if old.startswith(prefix) and new.startswith(prefix):
-                names.append(old.removeprefix(prefix))
+                name = old.removeprefix(prefix)
+                vars(self)[name] = _resolve(self.__name__, new.removeprefix(prefix))
+                names.append(name)
         return names
 
     def __setattr__(self, name: str, value: object) -> None:

@@ -13,9 +13,10 @@ from pkgutil import iter_modules
 from types import MappingProxyType
 from typing import Any, NoReturn
 
+from bot._startup import PROBES_GROUP
 from bot.core.visit.probe import JoinedFacts, NoEvidence, Probe, Reading
 from bot.core.visit.probe_rules import list_probe_problems
-from bot.probes._packages import PROBES_GROUP, describe_shadowed, has_plugins, load_plugins
+from bot.probes._packages import describe_shadowed, has_plugins, load_plugins
 
 ON_DEMAND = frozenset({
     "container_runtime", "flow_arp", "flow_attempts", "flow_capture", "flow_config", "flow_counters", "flow_dns",

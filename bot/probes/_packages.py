@@ -4,17 +4,11 @@ A package names them as entry points in its `pyproject.toml`. See `docs/contribu
 reported by name, and does not affect the others.
 """
 
-import sys
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import replace
-from functools import lru_cache
-from importlib.metadata import EntryPoint, entry_points
 from typing import Any, TypeVar
 
-# The groups of entry points.
-PROBES_GROUP = "netdiag.probes"
-ACTIONS_GROUP = "netdiag.actions"
-
+from bot._startup import find_entry_points
 
 T = TypeVar("T")
 
@@ -26,7 +20,7 @@ def describe_shadowed(kind: str, builtin: Container[str], plugins: Mapping[str, 
 
 
 def has_plugins(group: str) -> bool:
-    return bool(_find_entry_points(tuple(sys.path))[group])
+    return bool(find_entry_points()[group])
 
 
 def load_plugins(
@@ -38,7 +32,7 @@ def load_plugins(
     """
     plugins: dict[str, T] = {}
     errors = []
-    for entry in _find_entry_points(tuple(sys.path))[group]:
+    for entry in find_entry_points()[group]:
         problem = ""
         if entry.dist:
             package = f"{entry.dist.name} {entry.dist.version}"
@@ -65,10 +59,3 @@ def load_plugins(
 
 def _with_package(plugin: Any, package: str) -> Any:
     return replace(plugin, package=package)
-
-
-@lru_cache(maxsize=4)
-def _find_entry_points(_path: tuple[str, ...]) -> Mapping[str, Sequence[EntryPoint]]:
-    """The entry points by group. Looking through all packages takes time, so it is done once for each path."""
-    entries = entry_points()
-    return {group: tuple(entries.select(group=group)) for group in (PROBES_GROUP, ACTIONS_GROUP)}

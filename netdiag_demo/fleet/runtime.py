@@ -15,7 +15,6 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from bot.compat import RENAMED
 from netdiag_demo.fleet import cgroups, cpu_quota, network
 from netdiag_demo.fleet.client_counts import locate_counts
 from netdiag_demo.fleet.disk import HERE, add_gate, create_disk, create_key_pair, find_python
@@ -375,9 +374,13 @@ COMMANDS: dict[str, Callable[..., dict[str, Any]]] = {
     "block_multicast": FleetRuntime.block_multicast,
     "add_cpu_quota": FleetRuntime.add_cpu_quota,
     "remove_cpu_quota": FleetRuntime.remove_cpu_quota,
+    # The names in faults that were written for earlier releases.
+    "pulse": FleetRuntime.start_recurring_fault,
+    "still": FleetRuntime.stop_recurring_fault,
+    "deafen": FleetRuntime.block_multicast,
+    "ration": FleetRuntime.add_cpu_quota,
+    "unration": FleetRuntime.remove_cpu_quota,
 }
-# A fault that was written for an earlier release names a command by the old name of its method.
-COMMANDS |= {old: COMMANDS[new] for old, new in RENAMED[__name__]["FleetRuntime"].new_names.items() if new in COMMANDS}
 RECURRING_KINDS: dict[str, Callable[[FleetRuntime, str, bool], Any]] = {
     "freeze": lambda runtime, host, active: runtime.set_frozen(host, frozen=active),
     "deaf": FleetRuntime.block_multicast,

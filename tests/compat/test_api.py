@@ -42,3 +42,9 @@ def test_next_release_name_list_contains_only_the_public_api() -> None:
     assert module == "bot.api"
     assert {re.split(r"[.(]", name)[0] for name in names} == set(EXPORTED)
     assert {"select_hosts(inventory, target)", "Probe.script"} <= set(names)
+
+
+def test_a_star_import_gives_the_old_names_too_and_no_warning(tmp_path: Path) -> None:
+    program = "from bot.api import *; print(BARRED is REPORT_INACCESSIBLE)"
+    done = run_python("0.2.0", tmp_path, "-W", "error", "-c", program)
+    assert (done.stdout, done.stderr) == ("True\n", "")

@@ -133,6 +133,13 @@ def test_run_command_works_on_a_read_only_root(python: Path, sandbox: dict[str, 
     assert "still writable" not in result.stderr
 
 
+def test_package_includes_the_launcher_and_the_compatibility_tables(python: Path) -> None:
+    launch = "from importlib.metadata import entry_points; entry_points(group='console_scripts')['netdiag'].load()()"
+    result = subprocess.run([python, "-I", "-c", launch, "--version"], cwd="/", check=True, capture_output=True)
+    assert result.stdout.startswith(b"netdiag ")
+    subprocess.run([python, "-I", "-W", "ignore", "-c", "from bot.api import BARRED"], cwd="/", check=True)
+
+
 def test_package_includes_the_manual_examples_and_schemas(python: Path) -> None:
     script = (
         "import sys; from typer.testing import CliRunner; from bot.cli import cli, commands\n"
