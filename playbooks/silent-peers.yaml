@@ -7,12 +7,6 @@ params:
     description: how long a server must have been silent
     default: 30s
     min: 1
-expects:
-  failing:
-    type: list
-    of: destination
-    default: []
-    description: "destinations that are expected to fail, as for the playbook `traffic`"
 probes: [silent_peers, netns]
 
 findings:
@@ -24,7 +18,7 @@ findings:
     let:
       hanging: p.connections + p.connects
       server: '(p.address.contains(":") ? "[" + p.address + "]" : p.address) + ":" + string(p.port)'
-    where: '!p.client && !expect.failing.covers(p.address, p.port)'
+    where: '!p.client'
     when: p.seconds >= params.silent
     severity: warning
     scope: {netns: p.netns, peer: p.address, port: p.port}

@@ -42,10 +42,10 @@ from bot.core.change.approval import ChangeRecord, Transitioned, create_proposal
 from bot.core.change.host_program import collapse_blanks
 from bot.core.change.pid_files import LIST_PID_FILES, READ_MAIN_PROCESS
 from bot.core.change.script_output import read_script_output
+from bot.core.diagnosis.finding_selector import join_words
 from bot.core.docs.markdown import format_prose
 from bot.core.faults.expected import list_candidates, separate_expected
 from bot.core.faults.fault import Fault, FaultStage
-from bot.core.faults.finding_selector import join_words
 from bot.core.faults.silence import FOREVER, Silence, SilenceRequest
 from bot.core.hosts.host import Host
 from bot.core.report.measure import Measure

@@ -7,7 +7,6 @@ findings:
     as: f
     let:
       all_clients: f.closed && f.direction == "inbound"
-    where: '!expect.failing.covers(f.to, f.port)'
     when: f.connections > 0
     severity: {warning: f.confirmed, else: info}
     scope:
@@ -211,7 +210,7 @@ findings:
       at_limit: >-
         failing_flows.full_servers.exists(o, o.netns == s.netns && o.port == s.port
         && (o.accepted % 50 == 0 || o.accepted % 32 == 0))
-    where: '!expect.failing.covers("", s.port) && !at_limit && !container_refuses'
+    where: '!at_limit && !container_refuses'
     when: s.closed > 0
     whole: true
     # Servers turn scanners away on purpose, so it takes a logged reason, or an internal client that mostly fails.

@@ -247,7 +247,6 @@ findings:
       scaling_off: '!t.scaled && sysctl(t.netns, "net.ipv4.tcp_window_scaling") == "0"'
       name: 't.process == "" ? t.netns_label : t.process'
       kilobytes: t.bytes_per_second / 1000.0
-    where: '!expect.failing.covers(t.peer, t.port)'
     when: t.bytes_per_second > 0.0
     severity: warning
     scope: {netns: t.netns, peer: t.peer, port: t.port}

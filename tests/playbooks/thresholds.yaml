@@ -520,7 +520,6 @@ rp-filter-drops:
 
 # silent-peers
 peer-silent:
-  given: {expect.failing: []}
   pairs:
     - {p: {client: false, address: 192.0.2.9, port: 5432, seconds: X}, 29.9: healthy, 30.0: warning}
 
@@ -548,7 +547,7 @@ server-turns-clients-away:
     - {s.accepted: X, 149: info, 150: critical}
     - {s.accepted: X, 1023: info, 1024: critical}
 server-closes-connections:
-  given: {expect.failing: [], failing_flows.full_servers: [], s: {netns: ns, process: nginx, port: 80, closed: 6, attempts: 10, internal: true, logged: ""}}
+  given: {failing_flows.full_servers: [], s: {netns: ns, process: nginx, port: 80, closed: 6, attempts: 10, internal: true, logged: ""}}
   pairs:
     - {s.logged: full, s.closed: X, 0: healthy, 1: warning}
     - {s.closed: X, 5: info, 6: warning}

@@ -16,7 +16,7 @@ from bot.cli.options import (
     TargetArgument,
     run_on_store,
 )
-from bot.core.faults.finding_selector import join_words
+from bot.core.diagnosis.finding_selector import join_words
 from bot.core.faults.silence import Silence, SilenceRequest
 from bot.core.people import format_actor
 from bot.core.timestamps import format_utc

@@ -15,8 +15,8 @@ from bot.cli.options import (
     TargetArgument,
     run_on_store,
 )
+from bot.core.diagnosis.finding_selector import join_words
 from bot.core.durations import parse_duration
-from bot.core.faults.finding_selector import join_words
 from bot.core.faults.silence import Silence, SilenceRequest
 from bot.core.people import format_actor
 from bot.core.timestamps import format_timestamp, format_utc

@@ -14,6 +14,7 @@ from bot.core.diagnosis.container_ids import (
     add_container_ids_to_measures,
     list_named_containers,
 )
+from bot.core.diagnosis.expected import separate_failing
 from bot.core.diagnosis.findings import make_finding
 from bot.core.diagnosis.kernel_settings import comparable_settings, pack_config
 from bot.core.diagnosis.measures import compute_measure
@@ -74,9 +75,10 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         results.add_events(result for result in past_results if isinstance(result, Finding))
         results.add_gaps(result for result in past_results if isinstance(result, PastGap))
     container_namespaces = list_named_containers(plain_facts)
-    linked_findings = link_root_causes(
-        add_container_ids_to_findings(results.findings, container_namespaces), selected_playbooks
+    findings, expected = separate_failing(
+        add_container_ids_to_findings(results.findings, container_namespaces), snapshot.expect
     )
+    linked_findings = link_root_causes(findings, selected_playbooks)
     earlier_fingerprints = host_past.select_earlier_events(linked_findings) if host_past else ()
     sorted_findings = sort_findings(
         [
@@ -93,6 +95,7 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         host=snapshot.host,
         status=overall_status(sorted_findings, results.undecided, coverage, selected_playbooks),
         findings=tuple(sorted_findings),
+        expected=expected,
         coverage=coverage,
         undecided=tuple(results.undecided),
         healthy=healthy_ids,

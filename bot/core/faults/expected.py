@@ -9,14 +9,15 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from bot.core.diagnosis.diagnosis import overall_status, sort_findings
+from bot.core.diagnosis.expected import accept_finding
+from bot.core.diagnosis.finding_selector import FindingSelector, format_selectors
 from bot.core.faults.fault import ENDED_STAGES, NETDIAG_PLAYBOOK, Fault, FaultStage, Notified
-from bot.core.faults.finding_selector import FindingSelector, format_selectors
 from bot.core.faults.lifecycle import update_removed_fault
 from bot.core.faults.silence import Silence, find_silence
 from bot.core.hosts.host import Host
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.order import root_causes, symptoms_of
-from bot.core.report.report import SEVERITY_RANK, AcceptedFinding, Finding, HostReport, Severity
+from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, Severity
 from bot.core.report.subject import CAUSE, CONTAINER_ID, GENERAL_KEYS, TO, Subject, describe_subject
 
 _TIME_EPSILON = timedelta(microseconds=1)
@@ -51,14 +52,7 @@ def separate_expected(
         else:
             findings.append(finding)
     expected_findings = [
-        AcceptedFinding(
-            id=finding.id,
-            fingerprint=finding.fingerprint,
-            harm=finding.harm or finding.summary,
-            silence=silence.id,
-            why=silence.why,
-        )
-        for finding, silence in accepted_by_fingerprint.values()
+        accept_finding(finding, silence.id, silence.why) for finding, silence in accepted_by_fingerprint.values()
     ]
     return report.model_copy(
         update={

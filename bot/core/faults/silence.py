@@ -8,10 +8,7 @@ from types import MappingProxyType
 
 from bot.core.audit import AuditEvent
 from bot.core.change.policy import Policy, explain_silence_denial
-from bot.core.durations import DAY, parse_duration
-from bot.core.errors import RequestError
-from bot.core.faults.fault import CHECKS_UNKNOWN, HOST_UNREAD
-from bot.core.faults.finding_selector import (
+from bot.core.diagnosis.finding_selector import (
     WORD,
     FindingSelector,
     KnownFindings,
@@ -20,6 +17,9 @@ from bot.core.faults.finding_selector import (
     parse_selectors,
     resolve_keyword,
 )
+from bot.core.durations import DAY, parse_duration
+from bot.core.errors import RequestError
+from bot.core.faults.fault import CHECKS_UNKNOWN, HOST_UNREAD
 from bot.core.hosts.host import Host
 from bot.core.hosts.selector import selector_includes
 from bot.core.people import AccountStatus

@@ -1,7 +1,6 @@
 """Parses and matches destinations: an address or a network, a port, or both.
 
-`expect.failing`, silences and expected findings all match through this module. Addresses are compared by value, so any
-spelling of an IPv6 address matches, and 10.0.0.2 never matches 10.0.0.25.
+Addresses are compared by value, so any spelling of an IPv6 address matches, and 10.0.0.2 never matches 10.0.0.25.
 """
 
 import ipaddress

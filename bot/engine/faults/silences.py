@@ -3,11 +3,11 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
+from bot.core.diagnosis.finding_selector import KnownFindings
 from bot.core.errors import RequestError, suggest_name
 from bot.core.faults import silence
 from bot.core.faults.expected import close_expected_fault, is_expected_fault
 from bot.core.faults.fault import CHECKS_UNKNOWN, HOST_UNREAD
-from bot.core.faults.finding_selector import KnownFindings
 from bot.core.faults.silence import Silence, SilenceRequest
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import select_hosts

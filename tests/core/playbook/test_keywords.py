@@ -2,8 +2,8 @@
 
 import pytest
 
+from bot.core.diagnosis.finding_selector import FindingSelector, resolve_keyword
 from bot.core.errors import RequestError
-from bot.core.faults.finding_selector import FindingSelector, resolve_keyword
 from bot.core.trends.finding_index import index_findings
 from tests.playbooks.shipped import load_shipped
 

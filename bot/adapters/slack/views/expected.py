@@ -21,7 +21,7 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.adapters.slack.views.change_card import RUN_AGAIN
-from bot.core.faults.finding_selector import FindingSelector, parse_selectors
+from bot.core.diagnosis.finding_selector import FindingSelector, parse_selectors
 from bot.core.faults.silence import Silence
 from bot.core.report.verdict import Verdict
 from bot.core.text import format_count, sanitize_text

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bot.core.diagnosis.finding_selector import FindingSelector, check_selector, parse_selectors
 from bot.core.errors import RequestError
-from bot.core.faults.finding_selector import FindingSelector, check_selector, parse_selectors
 from bot.core.faults.silence import parse_expected, parse_silence
 
 FLOW = {"to": "[fd00::7]:443", "namespace": "host", "process": "curl", "protocol": "tcp"}
