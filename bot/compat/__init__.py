@@ -18,6 +18,7 @@ from types import CodeType, ModuleType
 from typing import Any
 
 from bot.compat.renames import add_old_names, parse_renames, restore_result
+from bot.compat.retired_methods import add_retired_methods
 
 
 def _read_rows(table: str) -> list[str]:
@@ -106,6 +107,7 @@ class _ChangedModuleLoader(SourceFileLoader):
     def exec_module(self, module: ModuleType) -> None:
         """Run the module, and add a `__getattr__` that tries the old names before the module's own."""
         super().exec_module(module)
+        add_retired_methods(module)
         add_old_names(module, RENAMED.get(module.__name__, {}))
         module_name = module.__name__
         if module_name == "bot.core.playbook.file_format":

@@ -28,6 +28,7 @@ from bot.adapters.files.inventory.draft import InventoryDraft
 from bot.adapters.files.inventory.sources import Kind, SourceFile
 from bot.adapters.files.playbooks.load import _format_notes
 from bot.adapters.files.strict_yaml import Document
+from bot.compat.retired_functions import MAX_RECORDS
 from bot.core.cel.expression import VariableTypes
 from bot.core.cel.operations import NeedsLibrary
 from bot.core.cel.values import MAX_TEXT_LENGTH, MAX_VALUE_ITEMS, check_plain_value
@@ -55,7 +56,7 @@ from bot.core.trends.findings import _compare_hosts
 from bot.core.trends.history import Baseline, TrendHistory
 from bot.core.trends.outliers import HostFinding, compare_measures
 from bot.core.visit.probe import Facts, ParseError, Reading, Unknown
-from bot.engine.change.offers import MAX_RECORDS, PendingProposals, _offer_key
+from bot.engine.change.offers import PendingProposals, _offer_key
 from bot.engine.change.propose import proposal_of_record
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import StorePort

@@ -55,3 +55,13 @@ async def test_a_file_connection_serves_sqlalchemy(tmp_path: Path) -> None:
         await connection.rollback()
         assert (await connection.scalars(text("SELECT value FROM kept"))).all() == [1, 2]
     await engine.dispose()
+
+
+def test_retired_methods_are_added_to_their_classes() -> None:
+    expression = import_module("bot.core.cel.expression")
+    schema = expression.FactsSchema.from_models({})
+    assert expression.VariableTypes.of(schema) == expression.VariableTypes(schema, schema.types)
+
+
+def test_retired_functions_are_found_where_they_were() -> None:
+    assert "pending --> approved" in import_module("bot.core.change.approval").transition_diagram().lower()

@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
+from bot.compat.retired_functions import load_trend_history
 from bot.core.report.report import Finding, HostReport, Severity
 from bot.core.trends.findings import add_trend_findings
 from bot.core.trends.forecast import HISTORY_WINDOW
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.ports.store import VisitResults
-from bot.engine.trends.load_history import load_trend_history
 from netdiag_demo import Fleet
 from tests.lab.app import PEOPLE, LabApp, open_lab_app
 

@@ -29,8 +29,6 @@ WIDTH = 6.5
 """Inches; 1,300 pixels at `DPI`, so that text stays readable when Slack shows the picture 480 pixels wide."""
 HEIGHT_MAX = 9.0
 DPI = 200
-BOX = "\u25a1"
-"""Unused. Release 0.1.0 drew this in place of a character that no font had."""
 
 BACKGROUND = "#FBFBFD"
 BORDER = "#D5D9E2"
@@ -38,7 +36,6 @@ INK = "#1B2130"
 MUTED = "#5D6678"
 RULE = "#E4E7EE"
 LINE = "#2B5FA8"
-BAND = "#2B5FA8"
 LIMIT = "#B3261E"
 FORECAST = "#8A5CB8"
 

@@ -130,13 +130,6 @@ class TypedNames:
         typed = clean_word(word).lower()
         return typed in self.keywords or typed.removesuffix("s") in self.keywords
 
-    def is_plain_word(self, word: str) -> bool:
-        typed = clean_word(word)
-        if looks_like_host(typed):
-            return False
-        _, close_names = self.find_close(typed)
-        return not close_names
-
     def join_numbers(self, words: Sequence[str]) -> list[str]:
         """Join a name that was typed or dictated as two words: "node 3"."""
         joined_words: list[str] = []

@@ -11,7 +11,7 @@ from typing import Any
 import asyncssh
 from asyncssh.sk import sk_available
 
-from bot.adapters.ssh.plan import LoginPlan, LoginPlanner
+from bot.adapters.ssh.plan import LoginPlan
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 
 ClientKey = Any
@@ -46,11 +46,6 @@ class Credentials:
     def __init__(self) -> None:
         self._file_cache: dict[str, tuple[tuple[int, int], Any]] = {}
         self._agents: dict[str, asyncssh.SSHAgentClient] = {}
-
-    async def for_host(self, host: Host) -> list[ClientKey] | HostFailure:
-        """The credentials to offer `host`, strongest first, or an AUTH failure that says what to configure."""
-        offer = await self.offer(LoginPlanner().plan(host))
-        return offer.pairs if isinstance(offer, CredentialOffer) else offer
 
     async def offer(self, plan: LoginPlan) -> CredentialOffer | HostFailure:
         """The credentials for a login, or an AUTH failure. They are in ssh's order: servers allow only a few tries."""

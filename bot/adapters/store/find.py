@@ -78,10 +78,6 @@ def explain_missing_store(state: Path) -> str:
     return str(missing_store_error(state))
 
 
-def explain_leftover(state: Path) -> str:
-    return str(leftover_error(state) or "")
-
-
 def _was_used(state: Path) -> bool:
     try:
         with open_read_only(state / DATABASE) as connection:

@@ -98,9 +98,6 @@ class CodeWriter:
             case parser.Call(name, args):
                 return self._write_call(name, args)
 
-    def has_loop(self, code: str) -> bool:
-        return f"{self._bind_constant(operations.charge_iterations)}(" in code
-
     def _bind_constant(self, value: Any) -> str:
         name, _ = self._constants.setdefault(repr(value), (f"c{len(self._constants)}", value))
         return name

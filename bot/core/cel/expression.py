@@ -108,10 +108,6 @@ class VariableTypes:
         self.schema.environments.append((self.type_names, self.env))
         return self.env
 
-    @staticmethod
-    def from_schema(schema: FactsSchema) -> "VariableTypes":
-        return VariableTypes(schema, schema.types)
-
     def bind(self, name: str, kind: cel.Type) -> "VariableTypes":
         return replace(self, types={**self.types, name: kind})
 

@@ -18,7 +18,6 @@ from bot.engine.ports.operations import HoldReason
 from bot.engine.ports.store import StoreUnavailable
 
 PendingProposals = Mapping[str, Proposal]
-MAX_RECORDS = 1_000
 
 
 async def propose_offers(  # noqa: PLR0917

@@ -1,7 +1,6 @@
 """Loads the history that trend findings need, and no more: the history of a fleet is large."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from datetime import datetime
 from typing import Final
 
@@ -25,17 +24,6 @@ APPLIED_STATES: Final = (ChangeState.DONE, ChangeState.UNKNOWN)
 
 def host_roles(hosts: Sequence[Host]) -> Mapping[str, str]:
     return {host.name: host.labels[ROLE_LABEL] for host in hosts if ROLE_LABEL in host.labels}
-
-
-async def load_trend_history(
-    history: FleetHistory, hosts: Sequence[HostReport], roles: Mapping[str, str], now: datetime
-) -> TrendHistory:
-    """Load the history that these reports are compared with.
-
-    `roles` has the role of each host. Raises StoreUnavailable.
-    """
-    trend_history = await load_settings_and_baselines(history, hosts, roles)
-    return replace(trend_history, series=await load_series(history, hosts, now))
 
 
 async def load_series(

@@ -118,16 +118,6 @@ def build_capture_probe(
     )
 
 
-def with_filters(probe: Probe[Any], pids: Iterable[int], filters: Sequence[Sequence[Sequence[int]]]) -> Probe[Any]:
-    """The probe with ready-made filters for all packets and for rare ones. The gate refuses it."""
-    all_packets_filter, rare_packets_filter = (
-        " ".join(str(number) for item in code for number in item) for code in filters
-    )
-    return with_parameters(
-        probe, capture_pids=" ".join(map(str, pids)), capture_filters=f"{all_packets_filter};{rare_packets_filter}"
-    )
-
-
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowCaptureFacts:
     """Parse the packets. Raises ParseError, NoEvidence if capturing failed, or NotApplicable if not requested."""
     reading = readings[-1]

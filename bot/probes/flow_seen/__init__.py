@@ -22,8 +22,6 @@ from bot.probes._shared.flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address
 from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS, REMOVE_NAMES, parse_group, parse_ip
 from bot.probes._shared.text import parse_number
 
-MAX_CONNTRACK_ENTRIES = 200_000
-"""Unused since conntrack is read with a filter. Release 0.2.0 offered the name."""
 MAX_IPVS_CONNECTIONS = 20_000
 """IPVS connections that are read."""
 

@@ -10,10 +10,11 @@ from pathlib import Path
 import pytest
 
 from bot import actions, probes
+from bot.adapters.files import strict_yaml
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.files.playbooks.load import load_playbooks
 from bot.adapters.files.policy import FilePolicy
-from bot.adapters.files.sweeps import FILE, FileSweepConfig, read_sweep_config
+from bot.adapters.files.sweeps import FILE, FileSweepConfig, convert_sweeps
 from bot.adapters.files.sweeps.file_format import SweepReferences
 from bot.core.change.policy import Policy
 from bot.core.errors import ConfigError
@@ -39,7 +40,7 @@ def references(playbooks: Mapping[str, Playbook]) -> SweepReferences:
 
 
 def parse_config(text: str, references: SweepReferences) -> SweepConfig:
-    return read_sweep_config(text.encode(), "sweeps.yaml", "v1", references)
+    return convert_sweeps(strict_yaml.load(text.encode(), "sweeps.yaml"), "v1", references)
 
 
 def test_shipped_sweeps_file_is_valid_for_the_shipped_inventory(playbooks: Mapping[str, Playbook]) -> None:

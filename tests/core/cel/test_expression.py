@@ -47,7 +47,8 @@ class Tree(Facts):
 
 
 MODELS = {"queues": Queues, "sysctl_net": Sysctls, "tcp_ext": Sysctls, "tree": Tree}
-VARIABLE_TYPES = VariableTypes.from_schema(FactsSchema.from_models(MODELS))
+FACTS_SCHEMA = FactsSchema.from_models(MODELS)
+VARIABLE_TYPES = VariableTypes(FACTS_SCHEMA, FACTS_SCHEMA.types)
 LISTENER = {
     "netns": "1",
     "recv_q": 5,

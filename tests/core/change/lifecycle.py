@@ -19,6 +19,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 
 from bot.adapters.store import Store
+from bot.compat.retired_functions import revoke_vote
 from bot.core.audit import LogState, verify_log
 from bot.core.change import approval
 from bot.core.change import kill_switch as halt
@@ -218,7 +219,7 @@ class Lifecycle(RuleBasedStateMachine):
         }
 
     def revoke(self, name: str = "carol") -> None:
-        decision = self.decide(lambda record: approval.revoke_vote(record, self.account(name), self.conditions_now))
+        decision = self.decide(lambda record: revoke_vote(record, self.account(name), self.conditions_now))
         if isinstance(decision, Transitioned):
             self.clicked.discard(name)
 

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from bot.compat.retired_functions import load_trend_history
 from bot.core.hosts.host import Host
 from bot.core.report.measure import Measure
 from bot.core.report.report import HostReport, Status
@@ -15,7 +16,7 @@ from bot.core.trends.history import Point
 from bot.core.trends.retention import downsample_points
 from bot.engine.ports.store import VisitResults
 from bot.engine.trends.learn_baseline import learn_baselines
-from bot.engine.trends.load_history import host_roles, load_trend_history
+from bot.engine.trends.load_history import host_roles
 from tests.fakes.history import MemoryHistory
 
 NOW = datetime(2026, 3, 10, 12, tzinfo=UTC)

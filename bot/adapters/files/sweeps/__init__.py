@@ -70,11 +70,6 @@ class FileSweepConfig(ConfigFile[SweepConfig]):
             raise PartlyValid(error, *salvaged) from None
 
 
-def read_sweep_config(content: bytes, file: str, version: str, references: SweepReferences) -> SweepConfig:
-    """Parse the content of `sweeps.yaml`. Raises ConfigError with one line per error."""
-    return convert_sweeps(strict_yaml.load(content, file), version, references)
-
-
 def convert_sweeps(document: Document, version: str, references: SweepReferences) -> SweepConfig:
     """Convert the document of a `sweeps.yaml`. Raises ConfigError with one line per error."""
     if document.value in (None, {}):

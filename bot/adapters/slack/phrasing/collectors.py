@@ -1,6 +1,6 @@
 """Collects the arguments of a command that only reads from a sentence, and writes them in its exact syntax."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.phrasing.patterns import is_topic, list_endpoints
@@ -9,8 +9,6 @@ from bot.adapters.slack.typed_names import looks_like_host, quote_word
 from bot.core.hosts.url import is_url
 from bot.core.path.question import CAPTURE
 from bot.core.report.watch import SUGGESTED_WATCH
-
-Collector = Callable[[Sentence], list[str]]
 
 
 def find_target(sentence: Sentence) -> str:

@@ -22,7 +22,6 @@ from bot.adapters.slack.views.blocks import (
     bullet_list,
     context_block,
     fallback_text,
-    fixed_width_text,
     header_block,
     local_time,
     plain_text,
@@ -242,11 +241,6 @@ def _arrange_offers(offers: Sequence[Element]) -> list[Block]:
 
 def cancel_button(run: str) -> Block:
     return actions_block(build_button(CANCEL_RUN, "Cancel", run))
-
-
-def fixed_width_answer(title: str, lines: Sequence[str]) -> Message:
-    """Fixed-width lines under a title. The caller must sanitize the lines."""
-    return Message(fallback_text(title, *lines[:3]), (rich_text_block(bold_line(title), fixed_width_text(lines)),))
 
 
 def _list_message(title: str, rows: Sequence[Element], empty_text: str) -> Message:

@@ -57,7 +57,6 @@ from bot.core.change.approval.transition_table import (
     TRANSITIONS,
     ChangeState,
     ChangeTransition,
-    transition_diagram,
 )
 from bot.core.change.approval.votes import (
     approve_change,
@@ -67,6 +66,5 @@ from bot.core.change.approval.votes import (
     expire_change,
     explain_lost_approval,
     required_approval,
-    revoke_vote,
 )
 from bot.core.timestamps import format_timestamp, parse_timestamp

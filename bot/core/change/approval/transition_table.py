@@ -134,12 +134,3 @@ INVALID_TRANSITION_MESSAGES: Mapping[ChangeState, str] = MappingProxyType(
         ChangeState.REVERTED: "already rolled back",
     }
 )
-
-
-def transition_diagram() -> str:
-    lines = ["stateDiagram-v2"]
-    for (start, transition), targets in TRANSITIONS.items():
-        source = "[*]" if start is None else start
-        lines += [f"    {source} --> {target}: {transition}" for target in targets]
-    lines += [f"    {state} --> [*]" for state in ChangeState if state in FINAL_STATES]
-    return "\n".join(lines) + "\n"

@@ -180,20 +180,6 @@ def deny_change(record: ChangeRecord, account: AccountStatus, reason: str, condi
     return transition.move_to(ChangeState.DENIED, {"person": person, **reason_data}, reason=description, **fields)
 
 
-def revoke_vote(record: ChangeRecord, account: AccountStatus, conditions: Conditions) -> Decision:
-    """Withdraw one's own vote, which is possible until the change is claimed. The state returns to PENDING."""
-    transition = TransitionRequest(record, ChangeTransition.REVOKE, account.actor.key, conditions.now)
-    if problem := transition.invalid_transition_reason:
-        return transition.refuse(problem)
-    person = policy_rules.find_person(conditions.policy, account.actor) or transition.actor
-    votes = tuple(vote for vote in record.votes if vote.person != person and vote.actor != transition.actor)
-    if len(votes) == len(record.votes):
-        return transition.refuse(f"{person} has not approved this change")
-    return transition.move_to(
-        ChangeState.PENDING, {"person": person}, reason=f"{person} withdrew their approval", votes=votes
-    )
-
-
 def expire_change(record: ChangeRecord, now: datetime) -> Decision:
     transition = TransitionRequest(record, ChangeTransition.EXPIRE, "system:clock", now)
     if problem := transition.invalid_transition_reason:
