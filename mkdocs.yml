@@ -41,59 +41,64 @@ nav:
       - Contents: README.md
       - Overview: overview.md
       - demo.md
+      - concepts.md
       - install.md
       - setup.md
-      - concepts.md
   - Use it:
       - on-call.md
       - diagnose.md
-      - show.md
-      - events.md
       - path.md
-      - urls.md
-      - failing-traffic.md
-      - logs.md
+      - five-operations.md
       - containers.md
-      - kubernetes.md
       - changes.md
-      - sweeps.md
-      - expected.md
-      - alerts.md
       - audit-log.md
+      - sweeps.md
+      - alerts.md
+      - noise.md
       - playbooks.md
-      - http-checks.md
       - playbook-sysctl.md
       - runbooks.md
   - Run it:
       - operations.md
+      - scale.md
       - inventory.md
       - gate.md
       - approval.md
-      - maintenance.md
-      - upgrade-0.3.md
-      - scale.md
       - security.md
+      - maintenance.md
+      - upgrade.md
       - troubleshooting.md
   - Reference:
+      - benchmarks.md
       - reference/commands.md
       - reference/slack.md
-      - reference/settings.md
-      - reference/files.md
-      - limits.md
-      - reference/actions.md
-      - reference/safeguards.md
-      - Findings: findings/README.md
-      - reference/path-analysis.md
-      - reference/traffic-analysis.md
-      - reference/firewalls.md
+      - reference/show.md
       - reference/pods.md
-      - reference/playbook-format.md
-      - reference/runbook-format.md
-      - Facts: facts.md
-      - reference/monitoring.md
-      - reference/audit-events.md
       - reference/api.md
       - reference/python-api.md
+      - reference/settings.md
+      - reference/files.md
+      - reference/gate-rules.md
+      - reference/limits.md
+      - Findings: findings/README.md
+      - reference/leads.md
+      - reference/events.md
+      - reference/logs.md
+      - reference/path-analysis.md
+      - reference/urls.md
+      - reference/traffic-analysis.md
+      - reference/firewalls.md
+      - reference/container-analysis.md
+      - reference/actions.md
+      - reference/safeguards.md
+      - reference/audit-events.md
+      - reference/playbook-format.md
+      - Facts: facts.md
+      - reference/http-checks.md
+      - reference/runbook-format.md
+      - reference/notifications.md
+      - reference/monitoring.md
+      - reference/threat-model.md
       - changelog.md
   - Contribute:
       - contribute.md
@@ -107,5 +112,4 @@ nav:
       - contributing/privileges.md
       - contributing/change-protocol.md
       - contributing/internals.md
-      - benchmarks.md
       - security-policy.md

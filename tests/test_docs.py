@@ -199,12 +199,14 @@ PAGES_OF_0_2_0 = """
     host-replaced install inventory lab monitoring noise on-the-host operations path playbooks pods restore scale
     security settings slack store sweeps token-rotated trends upgrade
 """
+PAGES_MOVED_AFTER_0_3_0 = "events expected failing-traffic http-checks kubernetes limits logs show upgrade-0.3 urls"
 
 
 def test_the_manual_command_finds_old_page_names_and_pages_named_in_messages() -> None:
     sources = (file.read_text("utf-8") for file in (*ROOT.glob("bot/**/*.py"), *list_pack_files(ROOT / "playbooks")))
     mentions = {page for source in sources for page in re.findall(r"netdiag manual ([a-z][\w.-]*\w)", source)}
-    old_page_names = [form.format(page) for page in PAGES_OF_0_2_0.split() for form in ("{}", "{}.md", "docs/{}.md")]
+    old_pages = (*PAGES_OF_0_2_0.split(), *PAGES_MOVED_AFTER_0_3_0.split())
+    old_page_names = [form.format(page) for page in old_pages for form in ("{}", "{}.md", "docs/{}.md")]
     for page in (*mentions, *old_page_names):
         manual(page)  # raises RequestError for an unknown page
 

@@ -28,7 +28,7 @@ class KubernetesClient:
         try:
             library = await asyncio.to_thread(import_module, "kubernetes_asyncio")  # importing takes most of a second
         except ImportError:
-            return Unknown("the Kubernetes client is not installed; see `netdiag manual kubernetes`")
+            return Unknown("the Kubernetes client is not installed; see `netdiag manual containers`")
         try:
             async with (
                 asyncio.timeout(self.seconds),

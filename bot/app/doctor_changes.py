@@ -43,7 +43,7 @@ def check_gate(name: str, gate: GateAccess, needed_files: dict[str, set[str]]) -
     if gate.error or "read" not in gate.rules:
         reason = gate.error or f"{LIMITS_PATH} lacks `allow read`"
         detail = f"the gate is refusing all requests: {reason}"
-        yield DoctorFinding(name, "fault", detail, "correct the file; see `netdiag manual gate`")
+        yield DoctorFinding(name, "fault", detail, "correct the file; see `netdiag manual gate-rules`")
     if outdated_names := [dependent for dependent, files in needed_files.items() if not files <= gate.installed]:
         detail = f"the gate has files of another release for {format_first_names(outdated_names, 60)}"
         yield DoctorFinding(name, "unknown", detail, REINSTALL_ADVICE)

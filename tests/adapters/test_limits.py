@@ -1,4 +1,4 @@
-"""Input just below each limit in docs/limits.md is accepted, and input far above it gets a clear refusal."""
+"""Input just below each limit in docs/reference/limits.md is accepted, and input far above it is refused."""
 
 import asyncio
 import json

@@ -151,7 +151,7 @@ class Year:
         self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, expect=f"schema {SCHEMA}")
         self.follow("maintenance.md", "netdiag audit verify")
         self.follow(
-            "maintenance.md", "cd /var/lib/netdiag", **{"/var/lib/netdiag": str(self.state), "schema-4": "schema-3"}
+            "upgrade.md", "cd /var/lib/netdiag", **{"/var/lib/netdiag": str(self.state), "schema-4": "schema-3"}
         )
         with closing(sqlite3.connect(self.state / "netdiag.db")) as database:
             assert database.execute("SELECT version_num FROM alembic_version").fetchone() == ("3",)

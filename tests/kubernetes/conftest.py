@@ -1,4 +1,4 @@
-"""Fixtures for tests on a real cluster. `make kubernetes` runs these tests; docs/kubernetes.md describes them."""
+"""Fixtures for tests on a real cluster. `make kubernetes` runs these tests; see docs/contributing/lab.md."""
 
 from collections.abc import Iterator
 

@@ -17,6 +17,7 @@ from tests.machines.roots import RELEASES, build_cached
 
 PYTHON = "env PYTHONPATH=/opt/checkout:/opt/libraries python3"
 TUTORIAL = (CHECKOUT / "docs/playbooks.md").read_text()
+POLICY_GUIDE = (CHECKOUT / "docs/approval.md").read_text()
 CACHE = "/var/cache/nginx"
 SITE = f"""
 proxy_cache_path {CACHE} keys_zone=pages:1m inactive=1d use_temp_path=off;
@@ -117,7 +118,7 @@ def slack(controller: Machine, netdiag: Netdiag) -> Iterator[Slack]:
         {"risk": risks, "approve": {"people": approvals, "from": ["net-oncall"], "ttl": "30m"}}
         for risks, approvals in ((["low", "medium"], 1), (["high"], 2))
     ]
-    (restart_rule,) = map(yaml.safe_load, re.findall(r"(?m)^ +- (\{risk: \[high\], actions.*)", TUTORIAL))
+    (restart_rule,) = map(yaml.safe_load, re.findall(r"(?m)^ +- (\{risk: \[high\], actions.*)", POLICY_GUIDE))
     policy = {"people": people, "groups": {"net-oncall": list(people)}, "rules": [restart_rule, *rules]}
     controller.write(f"{netdiag.directory}/inventory/policy.yaml", json.dumps(policy))
     settings = {

@@ -143,7 +143,7 @@ def test_two_releases_work_side_by_side_until_the_old_one_is_pruned(controller: 
 def test_a_plugin_works_once_the_installer_has_run_again(controller: Machine, machine: Machine) -> None:
     (probe,) = list_blocks("contributing/extending.md", "python", "# bot/probes/default_ttl/__init__.py")
     (action,) = list_blocks("contributing/extending.md", "python", "# bot/actions/ttl_restore.py")
-    (commands,) = list_blocks("gate.md", "python", "commands = ")
+    (commands,) = list_blocks("reference/gate-rules.md", "python", "commands = ")
     action = action.replace("bot.probes.", "").replace("plan=plan", "plan=plan, commands=commands")
     controller.sh(PLUGIN)
     controller.write("/opt/plugin/default_ttl.py", probe)

@@ -71,9 +71,7 @@ def test_core_finding_ids_exist() -> None:
     assert required_ids <= {finding for _name, finding in CHECKS}
 
 
-GUIDE = "".join(
-    (DIRECTORY.parent / "docs" / page).read_text() for page in ("playbooks.md", "reference/playbook-format.md")
-)
+GUIDE = "".join((DIRECTORY.parent / "docs" / page).read_text() for page in ("noise.md", "reference/playbook-format.md"))
 
 
 def test_example_pack_in_the_guide_has_valid_tuning() -> None:

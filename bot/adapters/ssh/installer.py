@@ -38,7 +38,7 @@ MAX_PER_HOUR = 100
 MAX_HOLD = 1800
 """Seconds of holding the change lock after which a request starts no further command."""
 DEFAULT_LIMITS = """\
-# What netdiag's key may do on this host. Everything else is refused. See `netdiag manual gate`.
+# What netdiag's key may do on this host. Everything else is refused. See `netdiag manual gate-rules`.
 allow read
 # allow connect anywhere 10.0.0.0/8
 # allow sysctl.set host net.core.somaxconn 1024..65535

@@ -17,12 +17,16 @@ _FILE_GLOBS: Final = (
 )  # fmt: skip
 """The manual's files, relative to the checkout. If two have the same name, the first one wins."""
 _ALIASES: Final = {
-    **dict.fromkeys(("colleague", "host-replaced", "restore", "store", "token-rotated", "upgrade"), "maintenance"),
-    **dict.fromkeys(("noise", "trends"), "sweeps"),
+    **dict.fromkeys(("colleague", "host-replaced", "restore", "store", "token-rotated"), "maintenance"),
     "assistants": "api",
     "changelog": "CHANGELOG",
+    "expected": "noise",
+    "failing-traffic": "diagnose",
     "first-day": "setup",
+    "kubernetes": "containers",
     "on-the-host": "change-protocol",
+    "trends": "sweeps",
+    "upgrade-0.3": "upgrade",
 }
 """Other names for pages, mostly from earlier releases."""
 

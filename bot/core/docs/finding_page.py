@@ -263,7 +263,7 @@ def _render_condition(playbook: PlaybookSpec, finding: FindingSpec) -> Iterator[
         yield ""
     used_expectations = [name for name in playbook.expects if f"expect.{name}" in _join_expressions(finding)]
     if used_expectations:
-        yield from ("The check uses this [expected state](../inventory.md#expected-state) from the inventory:", "")
+        yield from ("The check uses these [expectations](../inventory.md#expectations) from the inventory:", "")
         yield from (f"- `{name}`: {playbook.expects[name].description}" for name in used_expectations)
         yield ""
     names_by_label = {
@@ -284,7 +284,7 @@ def _render_past(finding: FindingSpec) -> Iterator[str]:
     if past is None:
         yield from (f"This is only reported while it is happening. {finding.present_only}", "")
         return
-    yield "It is also reported as an [event](../events.md) if, since the previous check:"
+    yield "It is also reported as an [event](../reference/events.md) if, since the previous check:"
     yield from ("", f"- {format_code(past.count)} is at least {past.least}")
     if past.of:
         yield f"- that is at least {100 * past.share:g}% of {format_code(past.of)}"

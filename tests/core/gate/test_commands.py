@@ -86,7 +86,7 @@ def test_every_action_has_a_gate_test_on_a_booted_machine() -> None:
 
 
 def test_the_action_of_a_plugin_works_as_the_manual_declares_it(tmp_path: Path) -> None:
-    page = (Path(__file__).parents[3] / "docs/gate.md").read_text()
+    page = (Path(__file__).parents[3] / "docs/reference/gate-rules.md").read_text()
     names = {"Command": api.Command}
     exec(page.partition("```python\n")[2].partition("```")[0], names)
     action = replace(CATALOG["sysctl.set"], name="ttl.restore", commands=names["commands"])

@@ -116,7 +116,7 @@ def test_a_pod_as_the_target_selects_its_namespace() -> None:
 
 
 def test_the_manual_lists_every_topic() -> None:
-    page = (Path(__file__).parents[3] / "docs/show.md").read_text("utf-8")
+    page = (Path(__file__).parents[3] / "docs/reference/show.md").read_text("utf-8")
     assert [name for name in TOPICS if f"`{name}`" not in page] == []
 
 

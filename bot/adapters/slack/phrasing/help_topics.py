@@ -73,7 +73,7 @@ HELP_TOPICS: Mapping[str, HelpTopic] = {
         keywords=("security-group|cloud-firewall|nacl|switch-port !<two-ends>",),
         title="netdiag cannot inspect switches or cloud firewalls.",
         text="To find out whether packets are lost between two hosts, use path FROM TO:PORT.",
-        page="limits",
+        page="concepts",
         command="hosts",
     ),
 }
