@@ -13,6 +13,8 @@ from pkgutil import iter_modules
 
 ProgressPrinter = Callable[[str], None]
 """Prints the progress."""
+ONLY_BY_NAME = frozenset({"memory"})
+"""The benchmarks that take hours."""
 
 
 @dataclass(frozen=True, slots=True)

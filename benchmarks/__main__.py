@@ -15,7 +15,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any, NoReturn
 
-from benchmarks import Effort, list_benchmarks
+from benchmarks import ONLY_BY_NAME, Effort, list_benchmarks
 from benchmarks._figures import Result, replace_tables, table_as_markdown, table_as_text
 from benchmarks._machine import describe_machine, summarize_machine
 from bot.core.errors import suggest_name
@@ -50,7 +50,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     format_outcome: Callable[[Outcome], str] = _outcome_as_markdown if args.markdown else _outcome_as_text
     print(_format_machine(machine, as_markdown=args.markdown), flush=True)
     outcomes = []
-    for name in args.names or list_benchmarks():
+    for name in args.names or [name for name in list_benchmarks() if name not in ONLY_BY_NAME]:
         outcomes.append(_run_benchmark(name, Effort(args.quick, args.rounds)))
         print(f"\n{format_outcome(outcomes[-1])}", flush=True)
         if args.json:
@@ -76,7 +76,10 @@ def _parse_arguments(argv: Sequence[str] | None) -> argparse.Namespace:
         "python -m benchmarks", description="Compare the cost of netdiag with that of other tools."
     )
     parser.add_argument(
-        "names", nargs="*", metavar="NAME", help=f"benchmarks to run (default: all): {', '.join(list_benchmarks())}"
+        "names",
+        nargs="*",
+        metavar="NAME",
+        help=f"benchmarks to run (default: all but memory): {', '.join(list_benchmarks())}",
     )
     parser.add_argument("--quick", action="store_true", help="run two rounds with small sizes, to see that it works")
     parser.add_argument(

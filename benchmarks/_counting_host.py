@@ -7,7 +7,6 @@ Each request is a line of JSON that names a tool and a command. The answer is th
 
 import asyncio
 import json
-import os
 import subprocess
 import sys
 import time
@@ -15,35 +14,14 @@ from pathlib import Path
 
 from benchmarks._busy_host import HostSize, start_processes
 from benchmarks._services import format_iptables_services
-from benchmarks._sshd import PORT, SshdFleet, hide_startup_files, host_address
+from benchmarks._serving import describe_host, start_bot, start_sshd
+from benchmarks._sshd import PORT, host_address
 from netdiag_demo.slack import LocalSlack
 
 CHANNEL = "#netops"
 TIMEOUT = 60.0
 PAUSE_SECONDS = 3.0
 """The bot accepts 20 runs per minute from one user."""
-
-
-async def start_bot(slack: LocalSlack, directory: Path, address: str, port: int) -> None:
-    host = {"address": address, "port": port, "user": "root", "key": str(directory / "id")}
-    inventory = directory / "inventory"
-    inventory.mkdir()
-    (inventory / "hosts.yaml").write_text(json.dumps({"hosts": {"web-1": host}}))
-    (inventory / "known_hosts").write_text((directory / "known_hosts").read_text())
-    settings = {
-        "INVENTORY": str(inventory),
-        "STATE": str(directory / "state"),
-        "SSH_CONFIG": "none",
-        "SLACK_API_URL": slack.api_url,
-        "SLACK_BOT_TOKEN": slack.bot_token,
-        "SLACK_APP_TOKEN": slack.app_token,
-    }
-    environment = os.environ | {f"NETDIAG_{name}": value for name, value in settings.items()}
-    with (directory / "bot.log").open("wb") as log:
-        await asyncio.create_subprocess_exec(
-            sys.executable, "-m", "bot", "serve", env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log
-        )
-    await slack.wait_until(lambda: slack.connections, TIMEOUT)
 
 
 async def time_bot(slack: LocalSlack, command: str) -> float:
@@ -80,7 +58,7 @@ def time_ssh(directory: Path, address: str, port: int, command: str, *, shares_c
 
 async def serve(directory: Path, address: str, port: int) -> None:
     async with await LocalSlack.start() as slack:
-        await start_bot(slack, directory, address, port)
+        await start_bot(slack, directory, {"web-1": describe_host(directory, address, port)})
         while line := await asyncio.to_thread(sys.stdin.readline):
             request = json.loads(line)
             if request["tool"] == "netdiag":
@@ -95,10 +73,7 @@ def start_busy_host(directory: Path, size: HostSize) -> None:
     # The NAT rules come first, so that conntrack tracks the connections.
     subprocess.run(["iptables-nft-restore"], input=format_iptables_services(5_000), text=True, check=True)
     start_processes(size)
-    hide_startup_files()
-    subprocess.run(["mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", "/run"], check=True)
-    Path("/run/sshd").mkdir()
-    SshdFleet(directory, 1, None)
+    start_sshd(directory)
 
 
 def main() -> None:

@@ -72,7 +72,7 @@ class Meter:
         """End the current phase and begin the next. An empty name only ends the current one."""
         cpu_seconds = time.process_time() - self._started
         if self._phase:
-            self.costs[self._phase] = {"cpu": round(cpu_seconds, 3), "peak": round(read_peak_memory_mb(os.getpid()), 1)}
+            self.costs[self._phase] = {"cpu": round(cpu_seconds, 3), "peak": round(read_memory_mb(os.getpid()), 1)}
         gc.collect()
         PEAK_RESET.write_text("5")  # resets VmHWM, see proc(5)
         self._phase = phase
@@ -86,10 +86,10 @@ class Meter:
         self._started += time.process_time() - paused_at
 
 
-def read_peak_memory_mb(pid: int) -> float:
-    """Peak memory of a process in MB."""
+def read_memory_mb(pid: int, field: str = "VmHWM") -> float:
+    """A field of /proc/PID/status in MB; by default, the peak memory."""
     status = Path(f"/proc/{pid}/status").read_text(encoding="utf-8")
-    return next(int(line.split()[1]) / 1_024 for line in status.splitlines() if line.startswith("VmHWM:"))
+    return next(int(line.split()[1]) / 1_024 for line in status.splitlines() if line.startswith(f"{field}:"))
 
 
 @dataclass(frozen=True)

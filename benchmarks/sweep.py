@@ -12,7 +12,7 @@ from pathlib import Path
 
 from benchmarks import Effort, ProgressPrinter
 from benchmarks._figures import Result, Table, format_number, format_spread
-from benchmarks._replayed import read_peak_memory_mb
+from benchmarks._replayed import read_memory_mb
 from benchmarks._sweeping_bot import FIRST_VISIT_MARKER
 from benchmarks.answers import diagnose_and_approve, run_bot
 from netdiag_demo.slack import LocalSlack
@@ -91,4 +91,4 @@ async def _sweep(hosts: int, on_progress: ProgressPrinter, **settings: str) -> _
                     request_task = tasks.create_task(request_diagnoses())
                     seconds = await wait_for("sweep.told") - started
                     request_task.cancel()
-                return _Sweep(hosts, seconds, read_peak_memory_mb(bot.pid), first_reply_seconds)
+                return _Sweep(hosts, seconds, read_memory_mb(bot.pid), first_reply_seconds)
