@@ -29,6 +29,12 @@ def measure_loop() -> dict[str, float]:
     return {"cpu": cpu_ms}
 
 
+def measure_program(program: str) -> dict[str, float]:
+    """Measure a program that the caller composed, such as the visit of an earlier release."""
+    cpu_ms, _ = _measure_cpu(["sh"], program.encode())
+    return {"cpu": cpu_ms}
+
+
 def measure_visit(playbooks: Sequence[str], shell: str = "sh", *, gate: bool = False) -> dict[str, Any]:
     """Measure a whole visit for these playbooks.
 
@@ -123,7 +129,12 @@ def main() -> None:
     start_processes(size)
     if size.conntrack:
         start_routing(size.conntrack)
-    handlers: Mapping[str, Any] = {"loop": measure_loop, "visit": measure_visit, "counted": count_resources}
+    handlers: Mapping[str, Any] = {
+        "loop": measure_loop,
+        "visit": measure_visit,
+        "program": measure_program,
+        "counted": count_resources,
+    }
     for line in sys.stdin:
         request = json.loads(line)
         print(json.dumps(handlers[request.pop("do")](**request)), flush=True)

@@ -34,6 +34,10 @@ RunOnHosts = Callable[[str], int]
 StartClient = Callable[[Path, Sequence[str]], tuple[RunOnHosts, Callable[[], None]]]
 
 
+def add_end_mark(program: str) -> str:
+    return f"{program}\necho {END_MARK.decode()}\n"
+
+
 def start_netdiag(directory: Path, addresses: Sequence[str]) -> tuple[RunOnHosts, Callable[[], None]]:
     """netdiag: one connection and one running shell per host."""
     from bot.adapters.ssh import HostShell
@@ -175,12 +179,14 @@ def _cpu_seconds(directory: Path) -> float:
 
 def main() -> None:
     """Run rounds on request. A request is a line of JSON with `mode` (warm or cold) and `program`; the answer is one
-    with `wall`, `cpu` and `good` (complete answers).
+    with `wall`, `cpu`, `good` (complete answers), and this process's `peak_mb` and open `files`.
     """
     client_name = sys.argv[1]
     directory = Path(sys.argv[2])
     count = int(sys.argv[3])
     addresses = [host_address(number) for number in range(count)]
+    _, max_files = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (max_files, max_files))
     warm_client = None
     for line in sys.stdin:
         request = json.loads(line)
@@ -194,6 +200,8 @@ def main() -> None:
             "wall": time.perf_counter() - started,
             "cpu": _cpu_seconds(directory) - cpu_before,
             "good": completed_count,
+            "peak_mb": resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1_024,
+            "files": len(os.listdir("/proc/self/fd")),
         }
         if warm_client is None:
             close()

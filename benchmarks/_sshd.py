@@ -1,4 +1,4 @@
-"""Simulates a fleet of 256 hosts: one real sshd that listens on all of 127.0.0.0/8, in its own namespaces.
+"""Simulates a fleet: one real sshd that listens on all of 127.0.0.0/8, in its own namespaces.
 
 This module runs as process 1 of these namespaces. It starts the sshd and the clients (`_ssh_clients`), each in its own
 process. Requests and answers are lines of JSON. On a machine with cgroup v2, the sshd and everything it starts are in

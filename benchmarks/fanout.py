@@ -8,7 +8,6 @@ one machine, so they use the same cores as the clients.
 
 import contextlib
 import os
-import secrets
 import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -19,13 +18,9 @@ from typing import Any
 
 from benchmarks import Effort, ProgressPrinter
 from benchmarks._figures import Result, Table, format_number, format_ratios, format_spread
-from benchmarks._namespace import NamespaceProcess, missing_requirement, run_in_namespaces
-from benchmarks._ssh_clients import END_MARK
-from bot import actions, probes
-from bot.adapters.files.playbooks.load import load_playbooks
-from bot.core.playbook.playbook import required_by_playbooks
-from bot.core.visit.program import compose_program, with_dependencies
-from bot.settings import CHECKED_OUT_PLAYBOOKS
+from benchmarks._namespace import ROOT, NamespaceProcess, missing_requirement, run_in_namespaces
+from benchmarks._releases import compose_visit
+from benchmarks._ssh_clients import add_end_mark
 from netdiag_demo.fleet import cgroups
 
 TITLE = "fan-out over SSH: netdiag, parallel-ssh, ssh with ControlMaster"
@@ -84,7 +79,7 @@ def missing() -> str | None:
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Run every comparison, alternating between the clients."""
     comparisons = QUICK_COMPARISONS if effort.quick else COMPARISONS
-    programs = {"short command": f"{SHORT_COMMAND}\necho {END_MARK.decode()}\n", "visit": _compose_visit()}
+    programs = {"short command": SHORT_COMMAND, "visit": compose_visit(ROOT, WINDOW_SECONDS)}
     if find_spec("pssh"):
         skip_reasons = []
     else:
@@ -98,24 +93,16 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
         with run_in_namespaces("benchmarks._sshd", directory, max_hosts, str(group or "")) as fleet:
             for comparison in comparisons:
                 samples_by_client = _run_rounds(
-                    fleet, comparison, programs[comparison.program], effort.rounds(comparison.rounds), on_progress
+                    fleet,
+                    comparison,
+                    add_end_mark(programs[comparison.program]),
+                    effort.rounds(comparison.rounds),
+                    on_progress,
                 )
                 samples[f"{comparison.program}, {comparison.mode}, {comparison.host_count} hosts"] = samples_by_client
                 rows += _result_rows(comparison, samples_by_client, has_host_cpu=group is not None)
     headers = ("Program", "Client", "Seconds", "Relative to netdiag", "Client CPU (ms/host)", "Host CPU (ms/host)")
     return Result((Table("", headers, tuple(rows)),), samples, tuple(skip_reasons))
-
-
-def _compose_visit() -> str:
-    """The program of a real visit for all playbooks of netdiag."""
-    probe_catalog = probes.catalog()
-    playbooks = load_playbooks(CHECKED_OUT_PLAYBOOKS, probe_catalog, actions.catalog())
-    program = compose_program(
-        with_dependencies(required_by_playbooks(tuple(playbooks.values())), probe_catalog),
-        nonce=secrets.token_hex(16),
-        window=WINDOW_SECONDS,
-    )
-    return f"{program}\necho {END_MARK.decode()}\n"
 
 
 def _run_rounds(

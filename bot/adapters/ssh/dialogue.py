@@ -135,7 +135,7 @@ class ShellDialogue:
         self._stderr_bytes = 0
         self.sent = True
         split_at = program.find(CACHE_MARKER, 0, _MAX_CACHE_MARKER_OFFSET)
-        reusable_part = program[split_at:] if split_at >= 0 else ""
+        reusable_part = _intern(program[split_at:]) if split_at >= 0 else ""
         cache_variable = ""
         self.uploaded = False
         if reusable_part:
@@ -159,7 +159,7 @@ class ShellDialogue:
         if frame.status is not None and not self.has_stray_output:
             self._frame = None
         if frame.status == 0 and cache_variable and cache_variable not in self._text_by_variable:
-            self._text_by_variable[cache_variable] = _intern(reusable_part)
+            self._text_by_variable[cache_variable] = reusable_part
         return frame
 
     def _find_cached(self, text: str) -> str:

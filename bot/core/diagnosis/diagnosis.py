@@ -224,6 +224,8 @@ class _EvaluatedChecks:
     """Healthy checks that cannot look back on this host, and why. They stay healthy, so that their faults resolve."""
     no_subject_reasons: dict[str, str] = field(default_factory=dict)
     """Healthy checks that had nothing to examine, and why."""
+    _reason_by_condition: dict[tuple[str, str], str | None] = field(default_factory=dict)
+    """By playbook and source, because most checks of a playbook share their `applies`."""
 
     def add(self, playbook: Playbook, check: FindingCheck, outcome: CheckOutcome) -> None:
         if not (outcome.matches or outcome.unknown or outcome.inapplicable):
@@ -238,7 +240,10 @@ class _EvaluatedChecks:
     def note_missing_subject(self, check: FindingCheck, plain_facts: PlainFacts, params: Mapping[str, Any]) -> None:
         if not check.applies or check.id not in self.healthy_ids:
             return
-        if reason := checks.explain_missing_subject(check, plain_facts, params):
+        condition = (check.playbook, check.applies.expression.source)
+        if condition not in self._reason_by_condition:
+            self._reason_by_condition[condition] = checks.explain_missing_subject(check, plain_facts, params)
+        if reason := self._reason_by_condition[condition]:
             self.no_subject_reasons[check.id] = reason
 
     def add_events(self, events: Iterable[Finding]) -> None:

@@ -47,7 +47,7 @@ print_main_file() {
 }
 
 read_arguments
-# nginx and php-fpm replace their arguments with one title: "… process nginx -c FILE -g …" and "… process (FILE)".
+# nginx and php-fpm replace their arguments with one title: "... process nginx -c FILE -g ..." and "... process (FILE)".
 case $arguments in
   *'master process '*)
     arguments=$(printf '%s\n' "$arguments" | awk '

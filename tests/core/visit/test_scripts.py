@@ -11,6 +11,7 @@ from types import ModuleType
 
 import pytest
 
+from bot.core.visit.program import compose_program
 from bot.core.visit.scripts import read_script
 from bot.probes import catalog
 
@@ -104,3 +105,9 @@ def test_every_function_has_a_comment() -> None:
             if re.match(definitions[file.suffix], line) and not previous.lstrip().startswith("#"):
                 missing.append(f"{file.name}: {line}")
     assert missing == []
+
+
+def test_the_program_of_a_visit_is_ascii() -> None:
+    """One other character doubles the size of the string, of which a sweep holds hundreds of copies."""
+    program = compose_program(tuple(catalog().values()), nonce="0" * 32)
+    assert [line for line in program.splitlines() if not line.isascii()] == []
