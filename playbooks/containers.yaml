@@ -61,7 +61,7 @@ findings:
         text: >-
           Restart Docker, which recreates the bridge. This restarts every container, and deletes those that were run
           with --rm
-        run: running=$(docker ps -q) && systemctl restart docker && docker start $running
+        run: running=$(docker ps -q) && systemctl restart {b.docker_unit} && docker start $running
       - text: >-
           To keep it from happening again, make the network manager ignore {b.name}: `Unmanaged=yes` in a .network file
           of systemd-networkd, or `unmanaged-devices=interface-name:{b.name}` in NetworkManager.conf
@@ -121,7 +121,7 @@ findings:
         text: >-
           Restart Docker, which writes its rules again. This restarts every container, and deletes those that were run
           with --rm
-        run: running=$(docker ps -q) && systemctl restart docker && docker start $running
+        run: running=$(docker ps -q) && systemctl restart {c.docker_unit} && docker start $running
       - text: >-
           To keep it from happening again, make the firewall's reload replace only its own tables or chains, instead of
           flushing all rules
@@ -375,9 +375,9 @@ findings:
         text: Look up the upstream server of the host's local resolver, and use it as ADDRESS below
       - when: fix_in_daemon_json
         text: >-
-          Set `"dns": ["{server}"]` in /etc/docker/daemon.json, and restart Docker. This restarts every container, and
+          Set `"dns": ["{server}"]` in {c.docker_config}, and restart Docker. This restarts every container, and
           deletes those that were run with --rm
-        run: running=$(docker ps -q) && systemctl restart docker && docker start $running && docker restart {c.name}
+        run: running=$(docker ps -q) && systemctl restart {c.docker_unit} && docker start $running && docker restart {c.name}
       - when: '!fix_in_daemon_json && c.service != ""'
         text: "Set `dns: [{server}]` in the Compose service {c.service}, and recreate it from the project's directory"
         run: "{c.engine} compose up -d {c.service}"

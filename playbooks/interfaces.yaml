@@ -242,7 +242,7 @@ findings:
     manual_steps:
       - text:
           - when: b.name == "docker0"
-            text: Set "mtu" in /etc/docker/daemon.json to the uplink's MTU, restart Docker, and recreate the containers
+            text: Set "mtu" in Docker's daemon.json to the uplink's MTU, restart Docker, and recreate the containers
           - when: b.name.startsWith("br-")
             text: Recreate the Docker network with the uplink's MTU (--opt com.docker.network.driver.mtu)
           - text: Set the MTU in the CNI configuration to match the uplink, and recreate the pods

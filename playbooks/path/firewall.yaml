@@ -318,13 +318,13 @@ findings:
     manual_steps:
       - when: disabled
         text: >-
-          Remove the setting from /etc/docker/daemon.json, unless you would rather add FORWARD and MASQUERADE rules
+          Remove the setting from {d.container.docker_config}, unless you would rather add FORWARD and MASQUERADE rules
           yourself. Docker's rules open published ports regardless of ufw
       - when: docker
         text: >-
           Restart Docker, which writes its rules again. This restarts every container, and deletes those that were run
           with --rm
-        run: running=$(docker ps -q) && systemctl restart docker && docker start $running
+        run: running=$(docker ps -q) && systemctl restart {d.container.docker_unit} && docker start $running
       - when: "!docker"
         text: Have Podman recreate its rules
         run: podman network reload --all

@@ -310,9 +310,9 @@ findings:
         text: Look up the upstream server of the host's local resolver, and use it as ADDRESS below
       - when: inherited
         text: >-
-          Set "dns": ["{server}"] in /etc/docker/daemon.json, and restart Docker. This restarts every container, and
+          Set "dns": ["{server}"] in {c.docker_config}, and restart Docker. This restarts every container, and
           deletes those that were run with --rm
-        run: running=$(docker ps -q) && systemctl restart docker && docker start $running && docker restart {c.name}
+        run: running=$(docker ps -q) && systemctl restart {c.docker_unit} && docker start $running && docker restart {c.name}
       - when: "!inherited"
         text:
           - when: c.service == ""

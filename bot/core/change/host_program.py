@@ -36,7 +36,7 @@ class HostLayout:
 
     ledger: str = "/var/lib/netdiag/changes"
     lock: str = "/run/netdiag.lock"
-    path: str = "/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin"
+    path: str = "/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin:/snap/bin"
     shell: str = "sh"
     lock_timeout: int = 10
     check_timeout: int = 10

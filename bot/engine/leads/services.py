@@ -60,7 +60,7 @@ def find_container_leads(snapshot: Snapshot) -> Iterator[Lead]:
             show = ShowRequest(snapshot.host, "services", container.label)
             yield build_lead(LeadKind.CONTAINER, f"Container {container.label} {text}", show, relevance)
     if not all(engine.manages_firewall for engine in facts.engines):
-        text = '/etc/docker/daemon.json has "iptables": false, which turns off Docker\'s NAT and forwarding rules'
+        text = 'daemon.json has "iptables": false, which turns off Docker\'s NAT and forwarding rules'
         yield build_lead(LeadKind.CONTAINER, text, ShowRequest(snapshot.host, "firewall"), Relevance.HIGH)
 
 

@@ -5,7 +5,9 @@
 # run_as_owner does not read root's files through a symlink, and these directories are often moved to another disk.
 find_log_directories() {
   system_logs=$(readlink -f /var/log) || system_logs=/var/log
-  docker_logs=$(readlink -f /var/lib/docker/containers) || docker_logs=/var/lib/docker/containers
+  docker_logs=/var/snap/docker/common/var-lib-docker/containers
+  [ -d $docker_logs ] && [ ! -d /var/lib/docker/containers ] || docker_logs=/var/lib/docker/containers
+  [ ! -e $docker_logs ] || docker_logs=$(readlink -f $docker_logs)
 }
 
 # Sets $quoting to 1 if the host's owner allows quoted lines, otherwise to 0.

@@ -10,10 +10,10 @@ from dataclasses import dataclass, field
 
 from bot.core.visit.probe import DENIED, Cost, Gather, JoinedFacts, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
-from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
+from bot.core.visit.unprivileged import IDENTIFY_PROCESS, UNPRIVILEGED, split_not_read
 from bot.probes._shared.cgroup import SHORT_ID_LENGTH
 from bot.probes.container_engine import records
-from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Engine
+from bot.probes.container_engine.facts import SNAP_LAYOUT, Container, ContainerEngineFacts, DockerLayout, Engine
 
 WAIT_SECONDS = 3
 MAX_CONTAINERS = 500
@@ -25,24 +25,33 @@ MAX_USER_BYTES = 49_152
 GATHER = Gather((), extra_script=read_script(__name__, "find_engines.sh"), awk=read_script(__name__, "gather.awk"))
 
 
+FIND_DOCKERD = IDENTIFY_PROCESS + read_script(__name__, "find_dockerd.sh")
+
+
 def compose_script(container_paths: str) -> str:
     """The script that prints these JSON paths of each container."""
-    return UNPRIVILEGED + read_script(
-        __name__,
-        "read_state.sh",
-        WAIT_SECONDS=WAIT_SECONDS,
-        MAX_CONTAINERS=MAX_CONTAINERS,
-        MAX_USERS=MAX_USERS,
-        MAX_ROOT_BYTES=MAX_ROOT_BYTES,
-        MAX_USER_BYTES=MAX_USER_BYTES,
-        NAME_PATHS=records.NAME_PATHS,
-        CONTAINER_PATHS=container_paths,
-        NETWORK_PATHS=records.NETWORK_PATHS,
-        SETTING_PATHS=records.SETTING_PATHS,
-        PICK_VALUES=read_script(__name__, "pick.awk"),
-        MARK_LINES=read_script(__name__, "mark_lines.awk"),
-        READ_STORAGE=read_script(__name__, "read_storage.sh"),
-        READ_DATABASE=read_script(__name__, "host/read_database.py"),
+    return (
+        UNPRIVILEGED
+        + FIND_DOCKERD
+        + read_script(
+            __name__,
+            "read_state.sh",
+            WAIT_SECONDS=WAIT_SECONDS,
+            PACKAGE_CONFIG=DockerLayout().docker_config,
+            SNAP_CONFIG=SNAP_LAYOUT.docker_config,
+            MAX_CONTAINERS=MAX_CONTAINERS,
+            MAX_USERS=MAX_USERS,
+            MAX_ROOT_BYTES=MAX_ROOT_BYTES,
+            MAX_USER_BYTES=MAX_USER_BYTES,
+            NAME_PATHS=records.NAME_PATHS,
+            CONTAINER_PATHS=container_paths,
+            NETWORK_PATHS=records.NETWORK_PATHS,
+            SETTING_PATHS=records.SETTING_PATHS,
+            PICK_VALUES=read_script(__name__, "pick.awk"),
+            MARK_LINES=read_script(__name__, "mark_lines.awk"),
+            READ_STORAGE=read_script(__name__, "read_storage.sh"),
+            READ_DATABASE=read_script(__name__, "host/read_database.py"),
+        )
     )
 
 
@@ -65,6 +74,7 @@ class _Listing:
 
     state: str = "unreadable"
     is_truncated: bool = False
+    is_snap: bool = False
     objects: list[tuple[str, dict[tuple[str, ...], str]]] = field(default_factory=list)
 
     def add_line(self, line: str) -> None:
@@ -74,6 +84,8 @@ class _Listing:
             self.objects.append((line, {}))
         elif line == "partial":
             self.is_truncated = True
+        elif line == "snap":
+            self.is_snap = True
         elif path == ["state"] and value in ("ok", *_PROBLEM_BY_STATE):
             self.state = value
         elif path and self.objects:
@@ -161,6 +173,8 @@ def _list_containers(listing: _Listing, engine: Engine, netns_by_pid: dict[str, 
     kinds = ("container",) if engine.state == "ok" else ("name", "container")
     containers = (records.build_container(record, engine, netns_by_pid) for record in listing.list_records(*kinds))
     by_id = {container.id: container for container in containers if container}
+    if listing.is_snap and engine.engine == "docker":
+        by_id = {key: container.model_copy(update=dict(SNAP_LAYOUT)) for key, container in by_id.items()}
     return sorted(by_id.values(), key=lambda container: container.name)
 
 

@@ -28,6 +28,20 @@ class OfEngine(Facts):
     """The uid of `user`."""
 
 
+class DockerLayout(Facts):
+    """The names that differ between Docker's packages and its snap."""
+
+    docker_unit: str = "docker"
+    """The systemd unit of the host's Docker."""
+    docker_config: str = "/etc/docker/daemon.json"
+    """The path of its configuration file."""
+
+
+SNAP_LAYOUT = DockerLayout(
+    docker_unit="snap.docker.dockerd", docker_config="/var/snap/docker/current/config/daemon.json"
+)
+
+
 class Engine(OfEngine):
     """A running or installed engine. Podman is listed only while it has a running container."""
 
@@ -67,7 +81,7 @@ class Attachment(Facts):
     """Its DNS aliases there, such as its Compose service."""
 
 
-class Container(OfEngine):
+class Container(DockerLayout, OfEngine):
     """A container, running or not."""
 
     id: str

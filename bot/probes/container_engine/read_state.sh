@@ -2,7 +2,7 @@
 #
 # The engines are read in parallel, so several hung ones cost one wait. Names come from files, so a container keeps its
 # name while its engine is hung.
-# shellcheck disable=SC2154 # set by read_process_ids
+# shellcheck disable=SC2154 # set by read_process_ids and find_dockerd
 
 # Prints the wanted values of JSON files or of its input.
 # Arguments: kind, paths, files.
@@ -35,24 +35,12 @@ query_engine() {
   esac
 }
 
-# Sets $dockerd to its pid.
-find_dockerd() {
-  for file in /run/docker.pid /run/snap.docker/docker.pid /var/snap/docker/current/run/docker.pid; do
-    [ -r $file ] || continue
-    read -r dockerd <$file
-    case $dockerd in '' | *[!0-9]*) continue ;; esac
-    read_process_ids "$dockerd" && [ "$process_uid" = 0 ] && read -r name <"/proc/$dockerd/comm" &&
-      [ "$name" = dockerd ] && return
-  done
-  dockerd=
-  return 1
-}
-
 # Prints the containers in Docker's data directory.
 read_docker_containers() (
   # dockerd keeps this file open, wherever `data-root` or `userns-remap` has put it.
   [ -z "$dockerd" ] ||
     data=$(ls -l "/proc/$dockerd"/fd/? "/proc/$dockerd"/fd/?? 2>/dev/null | sed -n 's|.* -> \(/.*\)/volumes/metadata\.db$|\1|p')
+  [ -z "$snap" ] || data=${data:-/var/snap/docker/common/var-lib-docker}
   cd "${data:-/var/lib/docker}/containers" || exit
   set -- */config.v2.json
   # A build host can have thousands of stopped containers.
@@ -76,7 +64,12 @@ read_docker() {
     echo 'state unreadable'
     return
   }
-  [ ! -f /etc/docker/daemon.json ] || pick_values settings "$SETTING_PATHS" /etc/docker/daemon.json
+  config=$PACKAGE_CONFIG
+  [ -z "$snap" ] || {
+    echo snap
+    config=$SNAP_CONFIG PATH=$PATH:/snap/bin
+  }
+  [ ! -f "$config" ] || pick_values settings "$SETTING_PATHS" "$config"
   # A connection to the socket would make systemd start the daemon.
   [ -n "$dockerd" ] || {
     echo 'state stopped'

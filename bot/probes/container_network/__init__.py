@@ -19,6 +19,7 @@ from bot.core.visit.scripts import read_script
 from bot.probes._shared.filter_rules import define_rule_functions, split_rules
 from bot.probes._shared.sockets import parse_socket_address
 from bot.probes._shared.text import ADDRESS_ROWS, FIND_IP, parse_address_row, require_evidence
+from bot.probes.container_engine import FIND_DOCKERD
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Network, PublishedPort
 from bot.probes.container_network.facts import Bridge, ContainerNetworkFacts, Port, Publisher
 from bot.probes.netns import get_engines, get_namespaces
@@ -27,6 +28,7 @@ SCRIPT = (
     FIND_IP
     + define_rule_functions(max_bytes=600_000)
     + RECORD_FUNCTIONS
+    + FIND_DOCKERD
     + read_script(
         __name__,
         "read_kernel.sh",
@@ -148,6 +150,7 @@ def _compare_bridge(
             address=f"{gateway}/{subnet_range.prefixlen}",
             state=_evaluate_bridge(network.bridge, kernel, has_address=has_address),
             containers=[member.label for member in members],
+            docker_unit=members[0].docker_unit,
         )
 
 
@@ -187,6 +190,7 @@ def _compare_ports(container: Container, engines: ContainerEngineFacts, kernel: 
         name=container.name,
         label=container.label,
         service=container.service,
+        docker_unit=container.docker_unit,
         netns=container.netns,
         ports=[
             Port(

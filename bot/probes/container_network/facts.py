@@ -23,6 +23,8 @@ class Bridge(Facts):
     """Its state. It is "unknown" if it lacks the address but may not need it, because it also leads to a LAN."""
     containers: list[str] = Field(default_factory=list)
     """Its running containers, by display name."""
+    docker_unit: str = "docker"
+    """The systemd unit of the host's Docker."""
 
 
 class Port(Facts):
@@ -58,6 +60,8 @@ class Publisher(Facts):
     """Its published ports."""
     unpublished: list[int] = Field(default_factory=list)
     """The other TCP ports that it is listening on, except at loopback addresses."""
+    docker_unit: str = "docker"
+    """The systemd unit of the host's Docker."""
 
 
 class ContainerNetworkFacts(Facts):

@@ -1,5 +1,5 @@
 # Prints the kernel's side of what Docker and Podman configure: bridges, NAT rules, and the listeners of containers.
-# shellcheck disable=SC2154 # set by other parts of the program: ip, kinds
+# shellcheck disable=SC2154 # set by other parts of the program: ip, kinds, snap
 
 docker_publishes= podman_publishes= pids= count=0
 
@@ -44,9 +44,10 @@ list_rules() {
 # Prints the engines that may have been told not to write rules, in a place that `container_engine` does not read.
 print_exemptions() {
   if [ -n "$docker_publishes" ]; then
-    read -r dockerd </run/docker.pid
-    case $dockerd in '' | *[!0-9]*) dockerd=unknown ;; esac
-    grep -qsE -e '--(ip[t]ables|config-file)' "/proc/$dockerd/cmdline"
+    find_dockerd || dockerd=unknown
+    options='ip[t]ables|config-file'
+    [ -z "$snap" ] || options='ip[t]ables' # the snap always names its configuration file, which was read
+    grep -qsE -e "--($options)" "/proc/$dockerd/cmdline"
     [ $? = 1 ] || echo 'exempt docker'
   fi
   [ -z "$podman_publishes" ] ||

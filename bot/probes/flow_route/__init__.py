@@ -31,6 +31,7 @@ from bot.probes._shared.flow import ENTER_FLOW, HEX_ADDRESS, LINK_HEADER, LINK_K
 from bot.probes._shared.flow_labels import format_endpoint
 from bot.probes._shared.names import RESOLVE
 from bot.probes._shared.text import parse_number, require_tools
+from bot.probes.container_engine.facts import DockerLayout
 
 
 class LinkPort(Facts):
@@ -107,8 +108,8 @@ class FlowServer(Facts):
     """Scheduling weight; with 0 it gets no new connections."""
 
 
-class FlowContainer(Facts):
-    """A container of Docker or Podman, as in `container_engine.containers`. All values are empty if there is none."""
+class FlowContainer(DockerLayout):
+    """A container of Docker or Podman, as in `container_engine.containers`. Its `label` is empty if there is none."""
 
     label: str = ""
     """The name that netdiag shows."""
