@@ -18,6 +18,7 @@ DOCKERD_OPTIONS = {
     "snap": f"--data-root=/var/snap/docker/common/var-lib-docker --pidfile=/run/snap.docker/docker.pid --config-file={SNAP_CONFIG}",
 }
 LOAD_RULES = {"28": f"iptables-restore {FILES}/28.iptables", "29": f"nft -f {FILES}/29.nft"}
+UNSHARE = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
 HOST = f"""
 for directory in /run /var; do mount -t tmpfs -o mode=755 tmpfs $directory; done
 mount -t sysfs sysfs /sys
@@ -39,21 +40,10 @@ nsenter -t $container -n sh -ec 'ip link set eth0 up; ip address add 172.20.0.2/
 """
 
 
-def diagnose(directory: Path, layout: str, commands: str) -> dict:
-    netdiag = f"{sys.executable} -m bot diagnose localhost containers --format json --state {directory}"
+def ask(directory: Path, layout: str, commands: str, question: str) -> dict:
+    netdiag = f"{sys.executable} -m bot {question} --format json --state {directory}"
     result = subprocess.run(
-        [
-            "unshare",
-            "--net",
-            "--mount",
-            "--pid",
-            "--fork",
-            "--kill-child",
-            "--mount-proc",
-            "sh",
-            "-ec",
-            f"{HOST}{commands}\n{netdiag}",
-        ],
+        [*UNSHARE, "sh", "-ec", f"{HOST}{commands}\n{netdiag}"],
         env=os.environ | {"LAYOUT": layout, "OPTIONS": DOCKERD_OPTIONS[layout], "NETDIAG_WINDOW": "0.5"},
         cwd=directory,
         capture_output=True,
@@ -61,7 +51,11 @@ def diagnose(directory: Path, layout: str, commands: str) -> dict:
         check=False,
     )
     assert result.stdout, result.stderr
-    (host,) = json.loads(result.stdout)["hosts"]
+    return json.loads(result.stdout)
+
+
+def diagnose(directory: Path, layout: str, commands: str) -> dict:
+    (host,) = ask(directory, layout, commands, "diagnose localhost containers")["hosts"]
     return host
 
 
@@ -80,3 +74,14 @@ def test_missing_rules_are_found_and_the_advice_names_the_right_unit(tmp_path: P
 def test_the_snaps_own_configuration_can_turn_the_rules_off(tmp_path: Path) -> None:
     host = diagnose(tmp_path, "snap", f"""echo '{{"iptables": false}}' >{SNAP_CONFIG}""")
     assert (host["status"], host["findings"]) == ("ok", [])
+
+
+def test_a_policy_of_iptables_is_not_mistaken_for_missing_rules_of_the_nftables_backend(tmp_path: Path) -> None:
+    commands = f"""{LOAD_RULES["29"]}; iptables -P FORWARD DROP; sysctl -qw net.ipv4.ip_forward=1
+        nsenter -t $container -n ip route add default via 172.20.0.1
+        ip link add uplink up type veth peer name unused; ip link set unused up
+        ip address add 10.1.0.1/24 dev uplink
+        echo 'hosts: {{docker-1: {{address: localhost, transport: local}}}}' >hosts.yaml
+        echo 'people: {{root: {{terminal: root}}}}' >policy.yaml"""
+    report = ask(tmp_path, "package", commands, "path docker-1/web 10.1.0.2:80 --inventory .")
+    assert "policy DROP" in report["summary"]

@@ -260,7 +260,7 @@ def _is_denied_by_engine(hop: InspectedHop) -> bool:
 def _is_denied_by_policy(hop: InspectedHop) -> bool:
     """Docker accepts its containers' traffic in FORWARD, so that traffic reaches the policy only without its rules."""
     rules = hop.facts("flow_filter", FlowFilterFacts)
-    denial = rules.decided_by if rules else None
+    denial = rules.decided_by if rules and not rules.docker_uses_nftables else None
     return bool(denial and denial.tool == "iptables" and (denial.chain, denial.rule) == ("FORWARD", "policy DROP"))
 
 

@@ -177,6 +177,8 @@ class FlowFilterFacts(Facts):
     """Like `source_nat`, once a denied request is accepted; null if unknown, or if nothing denies it."""
     denies_established: bool = False
     """Whether a denial also applies to the packets of a flow that conntrack has seen in both directions."""
+    docker_uses_nftables: bool = False
+    """Whether Docker's rules are in its own nftables table, where they cannot override a policy of iptables."""
 
 
 SCRIPT = (
@@ -222,6 +224,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts, *, knows_source
     traversal = PacketTraversal(ruleset, routes, routes_by_mark="marks" in lines)
     decision = decide(traversal, packet)
     facts = _build_facts(decision, lost_packets)
+    if any(rule.table.endswith(" docker-bridges") for chain in ruleset.chains.values() for rule in chain.rules):
+        facts = facts.model_copy(update={"docker_uses_nftables": True})
     if not facts.backends and (miss := find_near_miss(ruleset, packet, routes)):
         facts = facts.model_copy(update={"near_miss": _describe_near_miss(miss)})
     # A rule that only may match can still be proven by its counter, and then gets the same advice.
