@@ -41,6 +41,7 @@ from bot.core.report.watch import MAX_WATCHED_HOSTS
 from bot.core.show.compare import compare_hosts
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
+from bot.core.url_credentials import hide_credentials
 from bot.core.visit.packed_snapshot import pack_snapshot
 from bot.core.visit.quotes import QuotedLine
 from bot.core.visit.snapshot import Snapshot, VisitResult
@@ -370,16 +371,16 @@ class OperationsService:
         return await list_targets(self.change_service, target, action, account)
 
     async def approve(self, change: str, account: AccountStatus, reason: str = "") -> Decision:
-        return await self.change_service.approve(change, account, reason)
+        return await self.change_service.approve(change, account, hide_credentials(reason))
 
     async def deny(self, change: str, account: AccountStatus, reason: str) -> Decision:
-        return await self.change_service.deny(change, account, reason)
+        return await self.change_service.deny(change, account, hide_credentials(reason))
 
     async def revert(self, change: str, account: AccountStatus) -> ChangeRecord:
         return await self.change_service.revert(change, account)
 
     async def settle(self, change: str, account: AccountStatus, outcome: ChangeState, reason: str) -> Decision:
-        return await self.change_service.settle(change, account, outcome, reason)
+        return await self.change_service.settle(change, account, outcome, hide_credentials(reason))
 
     async def halt(self, account: AccountStatus, reason: str) -> KillSwitchDecision:
         return await halt.set_kill_switch(self.store, self.change_service.policy, self.clock, account, reason)

@@ -72,6 +72,15 @@ def test_listing_changes_marks_an_orphaned_change_as_unknown(netdiag: Netdiag) -
     assert f"netdiag changes settle {CHANGE_ID} --as done|failed|reverted" in show_output
 
 
+def test_a_secret_in_the_reason_of_a_decision_is_not_stored(netdiag: Netdiag) -> None:
+    reason = ("--reason", "see http://u:CANARY@wiki/")
+    netdiag("deny", CHANGE_ID, *reason)
+    netdiag("changes", "settle", CHANGE_ID, "--as", "done", *reason)
+    audit_log = netdiag("audit", "list", "--format", "json").stdout
+    assert "http://***@wiki/" in audit_log
+    assert "CANARY" not in audit_log
+
+
 @pytest.mark.parametrize("outcome", ["done", "failed", "reverted"])
 def test_approver_can_settle_an_unknown_outcome(netdiag: Netdiag, outcome: str) -> None:
     result = netdiag(

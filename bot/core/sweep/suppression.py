@@ -42,7 +42,7 @@ def find_suppression(state: DigestInput, fault: Fault, kind: UpdateKind) -> Supp
             brief = f"silenced: {active_silence.why}" if active_silence.owner.startswith("slack:") else ""
             return Suppression(f"silenced by {active_silence.owner}: {active_silence.why}", brief=brief)
     if state.quiet_reason and (fault.severity is not Severity.CRITICAL or kind in DEFERRABLE_UPDATES):
-        return Suppression(f"quiet hours: {state.quiet_reason}")
+        return Suppression(f"quiet hours: {state.quiet_reason}".removesuffix(": quiet hours"))
     if state.rate_cap_reason and not (fault.severity is Severity.CRITICAL and kind in URGENT_UPDATES):
         return Suppression(f"{RATE_CAP}: {state.rate_cap_reason}", rate_capped=True)
     return None

@@ -6,6 +6,7 @@ from bot.core.change.kill_switch import KILL_SWITCH_KEY, HaltStatus, KillSwitch,
 from bot.core.change.policy import Policy
 from bot.core.errors import ConfigError
 from bot.core.people import AccountStatus
+from bot.core.url_credentials import hide_credentials
 from bot.engine.current_policy import current_policy
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
@@ -21,6 +22,7 @@ async def set_kill_switch(
 ) -> KillSwitchDecision:
     """Set the kill switch, or refuse with the reason in `message`. Raises ConfigError (policy) and StoreUnavailable."""
     active_policy = await current_policy(policy, store, clock)
+    reason = hide_credentials(reason)
     return await store.update_kill_switch(
         lambda current_switch: switch.set_kill_switch(current_switch, account, reason, active_policy, clock.now())
     )

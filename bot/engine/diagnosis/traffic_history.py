@@ -77,7 +77,7 @@ async def run_variant(reader: VariantReader, host: Host, variant: Probe[Any]) ->
     visit = await reader.run_probe(host, variant)
     facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(variant.name)
     if isinstance(facts, Unknown):
-        log.info("second.look.failed", host=host.name, why=facts.reason)
+        log.debug("second.look.failed", host=host.name, why=facts.reason)
         return None
     return facts
 

@@ -1,2 +1,2 @@
 with: {unit: "x; reboot"}
-refused: "there is no service 'x; reboot'"
+refused: "netdiag cannot change the service 'x; reboot'"

@@ -1,2 +1,2 @@
 with: {unit: "--force"}
-refused: "there is no service '--force'"
+refused: "netdiag cannot change the service '--force'"
