@@ -1,4 +1,4 @@
-"""The Docker snap and the rules of Docker 28 and 29, on a real kernel. Debian packages neither, so dockerd is a mock."""
+"""The Docker snap and the rules of Docker 28 and 29, on a real kernel. dockerd is a mock."""
 
 import json
 import os
@@ -15,7 +15,8 @@ SNAP_CONFIG = "/var/snap/docker/current/config/daemon.json"
 # The snap's options are those of bin/dockerd-wrapper in canonical/docker-snap.
 DOCKERD_OPTIONS = {
     "package": "--data-root=/var/lib/docker --pidfile=/run/docker.pid",
-    "snap": f"--data-root=/var/snap/docker/common/var-lib-docker --pidfile=/run/snap.docker/docker.pid --config-file={SNAP_CONFIG}",
+    "snap": "--data-root=/var/snap/docker/common/var-lib-docker --pidfile=/run/snap.docker/docker.pid "
+    f"--config-file={SNAP_CONFIG}",
 }
 LOAD_RULES = {"28": f"iptables-restore {FILES}/28.iptables", "29": f"nft -f {FILES}/29.nft"}
 UNSHARE = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")

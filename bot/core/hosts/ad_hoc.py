@@ -8,6 +8,7 @@ from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.host import Host, Inventory, Transport
 from bot.core.hosts.selector import is_selector, selects_any
 from bot.core.hosts.ssh_arguments import Destination, parse_destination
+from bot.core.url_credentials import hide_credentials
 
 LOCALHOST = "localhost"
 
@@ -34,7 +35,8 @@ def add_ad_hoc_hosts(
 
 
 def _parse_destination(term: str) -> Destination | None:
-    if OBJECT_NAME.fullmatch(term):
+    # ssh would read `http://user:password@host` as a login, and the host's name would store the password.
+    if OBJECT_NAME.fullmatch(term) or hide_credentials(term) != term:
         return None
     try:
         return parse_destination(term)
