@@ -60,6 +60,21 @@ def configure(bot: Machine, web: Machine, slack: dict[str, Any]) -> None:
     bot.wait_until("curl -fs http://127.0.0.1:9180/readyz")
 
 
+def check_that_the_bot_can_change_its_own_machine(bot: Machine) -> None:
+    """Follow "Manage the bot's own machine", then apply a change there through the gate."""
+    commands = re.findall(r"(?s)```sh\n(.*?)```", MANUAL)[1]
+    (host_entry,) = re.findall(r"`(bot: \{.*?\})`", MANUAL)
+    bot.sh(f"cd /root\n{commands}", within=300)
+    bot.sh(f"sed -i '/^hosts:/a\\  {host_entry}' /etc/netdiag/hosts.yaml")
+    bot.sh("cd /; netdiag init --accept-new-host-keys --yes")
+    bot.sh("echo 'allow sysctl.set host net.ipv4.tcp_fin_timeout' >>/etc/netdiag/limits")
+    bot.sh("sed -i 's/^self_approval:.*/self_approval: medium/' /etc/netdiag/policy.yaml")
+    proposal = bot.sh("cd /; netdiag propose bot sysctl.set net.ipv4.tcp_fin_timeout=45 --reason test")
+    (change_id,) = re.findall(r"netdiag approve (\w+)", proposal)
+    bot.sh(f"cd /; netdiag approve {change_id}")
+    assert bot.sh("sysctl -n net.ipv4.tcp_fin_timeout") == "45"
+
+
 def test_installed_bot_responds_and_doctor_reports_no_errors(boot: Callable[..., Machine], release: str) -> None:
     web = boot("web")
     bot = boot("bot", f"--bind-ro={CHECKOUT}:/mnt/checkout", f"--bind-ro={wheels_for(release)}:/mnt/wheels")
@@ -73,6 +88,8 @@ def test_installed_bot_responds_and_doctor_reports_no_errors(boot: Callable[...,
 
     doctor = bot.run("cd /; netdiag doctor --running")
     assert doctor.status == 0, doctor.stdout + doctor.stderr
+
+    check_that_the_bot_can_change_its_own_machine(bot)
 
     # An approver at the terminal shares the state directory, but must not get the bot's keys.
     bot.sh("useradd --create-home --groups netdiag bob; useradd --create-home guest")
