@@ -1,7 +1,6 @@
 """A network namespace in which actions run against the real kernel."""
 
 import os
-import subprocess
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -15,7 +14,7 @@ from bot.core.change.change import Plan
 from bot.core.visit.snapshot import Snapshot
 from bot.probes._shared.ssh_connection import SshConnection
 from bot.probes.netns import Namespace
-from tests.fakes.host import wait_until
+from tests.support.namespaces import NamespaceLab
 
 CATALOG = actions.catalog()
 
@@ -34,16 +33,13 @@ def space() -> Iterator[Namespace]:
 
 def open_namespace() -> Iterator[Namespace]:
     """A new network namespace with one process in it."""
-    host_netns = os.readlink("/proc/self/ns/net")
-    process = subprocess.Popen(["unshare", "-n", "sleep", "600"])
-    wait_until(lambda: os.readlink(f"/proc/{process.pid}/ns/net") != host_netns, "the namespace")
-    netns_id = os.readlink(f"/proc/{process.pid}/ns/net").strip("net:[]")
-    yield Namespace(
-        id=netns_id, host=False, pid=process.pid, start_time=read_start_time(process.pid), process="sleep", processes=1,
-        container="", container_runtime="", pod="", unit="", label="shop",
-    )  # fmt: skip
-    process.kill()
-    process.wait()
+    with NamespaceLab() as lab:
+        pid = lab.add_host("shop", own_processes=False)
+        netns_id = os.readlink(f"/proc/{pid}/ns/net").strip("net:[]")
+        yield Namespace(
+            id=netns_id, host=False, pid=pid, start_time=read_start_time(pid), process="sleep", processes=1,
+            container="", container_runtime="", pod="", unit="", label="shop",
+        )  # fmt: skip
 
 
 def make_snapshot(**facts: Any) -> Snapshot:

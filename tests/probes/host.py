@@ -13,7 +13,8 @@ import sys
 import time
 from pathlib import Path
 
-CLONE_NEWNET = 0x40000000
+from tests.support.namespaces import enter_network, unshare_network
+
 TCP_FIN_WAIT2 = 5
 CLOSE_WAIT, RESET_SOCKETS, WAITING_CLIENTS, FOREIGN_SOCKETS = (
     70,
@@ -118,8 +119,7 @@ def dial(address: tuple[str, int]) -> socket.socket:
 def leak_sockets(write_fd: int) -> None:
     """In its own namespace: connections that the peers have closed, and some that the peers have reset."""
     rename(LEAKER)
-    ctypes.CDLL(None).unshare(CLONE_NEWNET)
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+    unshare_network()
     subprocess.run(["sysctl", "-qw", "net.core.somaxconn=77"], check=True)
     server = socket.create_server(("::1", 0), family=socket.AF_INET6, backlog=500)
     connections = [
@@ -148,13 +148,10 @@ def leak_sockets(write_fd: int) -> None:
 def hold_foreign_sockets(write_fd: int, other_pid: int) -> None:
     """A process whose sockets belong to another namespace, so its own namespace does not list them."""
     rename(FOREIGN_NAME)
-    libc = ctypes.CDLL(None)
-    with open("/proc/self/ns/net") as own_netns, open(f"/proc/{other_pid}/ns/net") as other_netns:
-        assert libc.setns(other_netns.fileno(), CLONE_NEWNET) == 0
+    with enter_network(f"/proc/{other_pid}/ns/net"):
         server = socket.create_server(("127.0.0.1", 0), backlog=500)
         connections = [(dial(server.getsockname()), server.accept()[0]) for _ in range(FOREIGN_SOCKETS)]
         server.close()
-        assert libc.setns(own_netns.fileno(), CLONE_NEWNET) == 0
     os.write(write_fd, str(os.getpid()).encode())
     time.sleep(120)
     del connections
@@ -163,8 +160,7 @@ def hold_foreign_sockets(write_fd: int, other_pid: int) -> None:
 def serve_healthy(write_fd: int, clients: int) -> None:
     """In its own namespace: a listener that accepts every connection and never dropped one."""
     rename(HEALTHY_NAME)
-    ctypes.CDLL(None).unshare(CLONE_NEWNET)
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+    unshare_network()
     server = socket.create_server(("127.0.0.1", 0))
     connections = [(dial(server.getsockname()), server.accept()[0]) for _ in range(clients)]
     os.write(write_fd, str(os.stat("/proc/self/ns/net").st_ino).encode())
@@ -174,9 +170,9 @@ def serve_healthy(write_fd: int, clients: int) -> None:
 
 def hang_connections(write_fd: int) -> None:
     """In its own namespace: connections whose server vanishes, with data in flight, and an idle one."""
-    ctypes.CDLL(None).unshare(CLONE_NEWNET)
+    unshare_network()
     for command in (
-        *("link set lo up", f"addr add {DEAD_SERVER}/32 dev lo", "addr add 198.51.100.1/32 dev lo"),
+        *(f"addr add {DEAD_SERVER}/32 dev lo", "addr add 198.51.100.1/32 dev lo"),
         *("link add nowhere type veth peer name other", "link set other up", "link set nowhere up"),
     ):
         subprocess.run(["ip", *command.split()], check=True)

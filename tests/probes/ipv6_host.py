@@ -13,7 +13,8 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-CLONE_NEWNET = 0x40000000
+from tests.support.namespaces import unshare_network
+
 IPV6 = socket.AF_INET6
 OPEN_RESOURCES: list[object] = []
 
@@ -30,10 +31,8 @@ def in_new_namespace(name: str, create: Callable[[], None]) -> None:
         assert os.read(read_fd, 1), f"{name} failed"
         return
     os.setsid()
-    libc = ctypes.CDLL(None)
-    libc.prctl(15, name.encode(), 0, 0, 0)
-    assert libc.unshare(CLONE_NEWNET) == 0
-    run("ip link set lo up")
+    ctypes.CDLL(None).prctl(15, name.encode(), 0, 0, 0)
+    unshare_network()
     create()
     os.write(write_fd, b".")
     time.sleep(60)

@@ -1,5 +1,7 @@
 """Constants for running probes on the real kernel."""
 
-NONCE = "0123456789abcdef0123456789abcdef"
+from tests.support.namespaces import UNSHARE
 
-UNSHARE = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
+__all__ = ["NONCE", "UNSHARE"]
+
+NONCE = "0123456789abcdef0123456789abcdef"

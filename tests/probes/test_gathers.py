@@ -15,6 +15,7 @@ from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog, identity, links, resolver, routes
 from tests.shells import EACH_SHELL
+from tests.support.namespaces import UNSHARE
 
 NONCE = "0123456789abcdef0123456789abcdef"
 
@@ -157,7 +158,6 @@ PROBES_WITH_GATHER = {name: probe for name, probe in catalog().items() if probe.
 ALL_SKIPS = "|".join(
     probe.gather.skip_pattern for probe in PROBES_WITH_GATHER.values() if probe.gather and probe.gather.skip_pattern
 )
-UNSHARE = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
 """A namespace in which nothing happens between two visits."""
 
 

@@ -14,11 +14,11 @@ from bot.adapters.ssh import installer
 from bot.core.change import host_response
 from bot.core.change.change import Change, HostCheck
 from tests.core.gate.requests import ENDLESS_COMMAND, WAIT_COMMAND_ID
-from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import GateHost, frame
 from tests.fakes.host import wait_until
 from tests.shells import EACH_SYSTEM
 from tests.support.gate import KEY, LIMITS, make_apply_request, send, set_sysctl
+from tests.support.namespaces import wait_for_sleeper
 
 pytestmark = pytest.mark.needs("root")
 

@@ -18,9 +18,9 @@ from bot.core.change.change import Change
 from bot.core.change.host_program import compose_apply_program
 from bot.core.change.host_response import Applied, FailedOnHost, HostResponse, Stale, parse_response
 from tests.core.gate.requests import run_step, start, write_record
-from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import GateHost
 from tests.support.gate import KEY, gate, run_in_netns, running_gate, send, set_sysctl  # noqa: F401
+from tests.support.namespaces import wait_for_sleeper
 
 pytestmark = pytest.mark.needs("root")
 

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from tests.core.gate.requests import check, run_step, start, write_record
-from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import GateHost
 from tests.support.gate import IDS, gate, run_in_netns, running_gate  # noqa: F401
+from tests.support.namespaces import wait_for_sleeper
 
 pytestmark = pytest.mark.needs("root")
 

@@ -19,8 +19,8 @@ from bot.engine.show.read import TopicReader, count_host
 from bot.engine.show.topics import TOPICS
 from tests.engine.diagnosis import generated_host
 from tests.fakes.gate import GateHost, frame
+from tests.support.namespaces import UNSHARE
 
-UNSHARE = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
 TOOLS = {
     "debian": (),
     "red-hat": ("awk=gawk", "sh=bash"),

@@ -15,7 +15,8 @@ import sys
 import time
 from collections.abc import Callable
 
-CLONE_NEWNET = 0x40000000
+from tests.support.namespaces import enter_network, unshare_network
+
 PR_SET_NAME = 15
 NAMES = (b"worker", b"two words", b"a\n) S 1 1 1 ", b"sshd", b"holds 1 2 3")
 libc = ctypes.CDLL(None)
@@ -90,8 +91,7 @@ def start_server(rng: random.Random, workers: int, *, in_container: bool) -> Non
 
     def prepare() -> object:
         if in_container:
-            assert libc.unshare(CLONE_NEWNET) == 0
-            subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+            unshare_network()
         held = open_queue(own_rng)
         for _ in range(workers):
             start_worker(own_rng)
@@ -102,11 +102,8 @@ def start_server(rng: random.Random, workers: int, *, in_container: bool) -> Non
 
 def open_queue_in_empty_namespace(rng: random.Random) -> object:
     """Only the mount keeps this namespace reachable, as with HAProxy's `namespace` option."""
-    with open("/proc/self/ns/net") as own, open("/run/netns/empty") as other:
-        assert libc.setns(other.fileno(), CLONE_NEWNET) == 0
-        held = open_queue(rng)
-        assert libc.setns(own.fileno(), CLONE_NEWNET) == 0
-    return held
+    with enter_network("/run/netns/empty"):
+        return open_queue(rng)
 
 
 def main() -> None:

@@ -12,7 +12,7 @@ from bot import probes
 from bot.core.hosts.host import Host, Inventory
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.path.service import PathService
-from tests.engine.path.network import Clock, NamespaceShell, Network, playbooks, wait_for_sleeper
+from tests.engine.path.network import Clock, NamespaceShell, Network, playbooks
 from tests.fakes.gate import GateHost
 
 SWITCH = "switch"
@@ -25,10 +25,8 @@ class Lan(Network):
     hosts: dict[str, Host] = field(default_factory=dict)
 
     def add(self, name: str, address: str = "", *, in_inventory: bool = True, mac: str = "", link: str = "lan") -> None:
-        argv = ["unshare", "-n", "-p", "-m", "--fork", "--kill-child", "--mount-proc", "sleep", "infinity"]
-        self.holders.append(subprocess.Popen(argv))
-        self.pids[name] = wait_for_sleeper(self.holders[-1].pid)
-        self.run(name, "mount -t sysfs sysfs /sys; ip link set lo up; echo 0 >/proc/sys/net/ipv4/ip_forward")
+        self.add_host(name)
+        self.run(name, "mount -t sysfs sysfs /sys; echo 0 >/proc/sys/net/ipv4/ip_forward")
         if in_inventory:
             self.hosts[name] = Host(name=name, address=name, gate=True)
         if address:
@@ -36,18 +34,7 @@ class Lan(Network):
 
     def plug(self, name: str, interface: str, address: str, *, mac: str = "", link: str = "lan") -> None:
         port = f"{name}-{interface}"
-        veth_args = [
-            port,
-            "netns",
-            str(self.pids[SWITCH]),
-            "type",
-            "veth",
-            "peer",
-            interface,
-            "netns",
-            str(self.pids[name]),
-        ]
-        subprocess.run(["ip", "link", "add", *veth_args], check=True)
+        self.add_link(SWITCH, port, name, interface)
         self.run(SWITCH, f"[ -e /sys/class/net/{link} ] || ip link add {link} up type bridge mcast_snooping 0")
         self.run(SWITCH, f"ip link set {port} master {link} up")
         prefix = "64 nodad" if ":" in address else "24"
@@ -61,7 +48,7 @@ class Lan(Network):
 
     async def start(self, name: str, *argv: str) -> None:
         """Start a program that ends with its machine."""
-        enter = ["nsenter", "-t", str(self.pids[name]), "-n", "-m", "-p"]
+        enter = self.enter(name)
         devnull = subprocess.DEVNULL
         self.children.append(await asyncio.create_subprocess_exec(*enter, *argv, stdout=devnull, stderr=devnull))
 
@@ -87,8 +74,4 @@ async def lan(connect_rule: str = "allow connect anywhere") -> AsyncIterator[Lan
             net.add(SWITCH, in_inventory=False)
             yield net
         finally:
-            for holder in net.holders:
-                holder.kill()
-                holder.wait()
-            for child in net.children:
-                await child.wait()
+            await net.close()

@@ -9,16 +9,12 @@ The servers are sockets of the test's own process: one that was opened in a name
 """
 
 import asyncio
-import ctypes
 import os
 import secrets
 import signal
 import socket
-import subprocess
 import tempfile
-import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -40,6 +36,7 @@ from bot.engine.path.service import PathService
 from bot.engine.ports.hosts import ProgramOutput
 from tests.fakes.gate import GateHost
 from tests.playbooks.single_file import read_as_one_file
+from tests.support.namespaces import NamespaceLab
 
 ADDRESSES = {"client": "10.66.1.2", "router": "10.66.1.1", "node": "10.66.2.2", "server": "10.66.3.2"}
 HOSTS = {name: Host(name=name, address=name, gate=True) for name in ADDRESSES}
@@ -73,7 +70,6 @@ PLAYBOOKS = (
     "silent-peers",
     "listen-queue",
 )
-CLONE_NEWNET = 0x40000000
 Handler = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
 
 
@@ -115,32 +111,12 @@ async def serve_connection(connection: socket.socket, handler: Handler) -> None:
         writer.transport.abort()
 
 
-def wait_for_sleeper(pid: int) -> int:
-    """Return the last child of a process once it is `sleep`."""
-    while True:
-        last = pid
-        children = [str(pid)]
-        try:
-            while children:
-                last = int(children[0])
-                children = Path(f"/proc/{last}/task/{last}/children").read_text().split()
-            if Path(f"/proc/{last}/comm").read_text() == "sleep\n":
-                return last
-        except (FileNotFoundError, ProcessLookupError):
-            if last == pid:  # a child may be a setup command that has just exited
-                raise
-        time.sleep(0.01)
-
-
 @dataclass
-class Network:
+class Network(NamespaceLab):
     """The namespaces, and their shell: a program runs in the namespace of its host."""
 
     gate: GateHost | None = None
     may_leave: bool = True
-    pids: dict[str, int] = field(default_factory=dict)
-    """A process in the namespaces of each host. Nothing is mounted where other programs of this machine see it."""
-    holders: list[subprocess.Popen[bytes]] = field(default_factory=list)
     address_book: AddressCache = field(default_factory=AddressCache)
     cleanups: list[Callable[[], object]] = field(default_factory=list)
     """Stops the servers."""
@@ -151,25 +127,20 @@ class Network:
 
     def add_hosts(self) -> None:
         """Create the hosts: namespaces for network, processes and mounts."""
-        argv = ["unshare", "-n", "-p", "-m", "--fork", "--kill-child", "--mount-proc", "sleep", "infinity"]
         for name in ADDRESSES:
             # the node sees the server's processes, as those of a pod
-            enter = ["nsenter", "-t", str(self.pids["node"]), "-p"] if name == "server" else []
-            holder = subprocess.Popen([*enter, *argv])
-            self.holders.append(holder)
-            self.pids[name] = wait_for_sleeper(holder.pid)
+            self.add_host(name, inside="node" if name == "server" else "")
 
     def connect(self) -> None:
         """Wire the hosts, and give them addresses and routes."""
-        for source, interface, end, peer in VETH_PAIRS:
-            argv = ["ip", "link", "add", interface, "netns", str(self.pids[source]), "type", "veth", "peer", peer]
-            subprocess.run([*argv, "netns", str(self.pids[end])], check=True)
+        for pair in VETH_PAIRS:
+            self.add_link(*pair)
         for host, interfaces in INTERFACES.items():
             commands = [
                 f"addr add {address}/24 dev {interface}\nlink set {interface} up"
                 for interface, address in interfaces.items()
             ]
-            batch = "\n".join(["link set lo up", *commands])
+            batch = "\n".join(commands)
             disable_rp_filter = "for f in all default; do echo 0 >/proc/sys/net/ipv4/conf/$f/rp_filter; done"
             self.run(host, f"{disable_rp_filter}\nip -batch - <<END\n{batch}\nEND\n{ROUTES[host]}")
 
@@ -180,25 +151,8 @@ class Network:
             (directory / host).write_text(names)
             self.run(host, f"mount --bind {directory / host} /etc/hosts")
 
-    def run(self, host: str, script: str) -> str:
-        """Run a script in a host's network, with the processes of this machine."""
-        argv = ["nsenter", "-t", str(self.pids[host]), "-n", "-m", "sh", "-ec", script]
-        result = subprocess.run(argv, capture_output=True, text=True, check=False)
-        assert result.returncode == 0, result.stderr
-        return result.stdout
-
     def open_socket(self, host: str, kind: socket.SocketKind, family: int = socket.AF_INET) -> socket.socket:
-        """Open a socket in a host's network."""
-
-        def enter() -> socket.socket:
-            with Path(f"/proc/{self.pids[host]}/ns/net").open("rb") as netns:
-                assert ctypes.CDLL(None, use_errno=True).setns(netns.fileno(), CLONE_NEWNET) == 0, os.strerror(
-                    ctypes.get_errno()
-                )
-            return socket.socket(family, kind)
-
-        with ThreadPoolExecutor(1) as thread:  # only this thread moves, and it ends
-            return thread.submit(enter).result()
+        return super().open_socket(host, family, kind)
 
     async def serve(self, address: str = "0.0.0.0", port: int = 8080) -> None:
         """Start a server on the last host."""
@@ -273,6 +227,13 @@ class Network:
         for close in self.cleanups:
             close()
         self.cleanups.clear()
+
+    async def close(self) -> None:
+        self.stop()
+        await self.close_connections()
+        self.stack.close()
+        for child in self.children:
+            await child.wait()
 
     def service(self, *unknown: str) -> PathService:
         """The service behind `netdiag path`. Some hosts may be left out of the inventory."""
@@ -362,11 +323,5 @@ async def network() -> AsyncIterator[Network]:
         await net.serve()
         yield net
     finally:
-        net.stop()
-        await net.close_connections()
-        for holder in net.holders:
-            holder.kill()
-            holder.wait()
-        for child in net.children:
-            await child.wait()
+        await net.close()
         directory.cleanup()
