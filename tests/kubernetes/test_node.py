@@ -1,10 +1,14 @@
 """The faults of a node in iptables and nftables mode, and their fixes as a client pod sees them."""
 
+import re
+import sys
+from collections.abc import Iterator
+
 import pytest
 
 from tests.kubernetes import shop as workloads
 from tests.kubernetes.answers import approve, diagnose, list_causes, record
-from tests.kubernetes.cluster import ADDRESSES, Cluster
+from tests.kubernetes.cluster import ADDRESSES, HERE, Cluster
 from tests.kubernetes.shop import Shop
 from tests.machines.network import GATEWAY, wait_for
 
@@ -88,6 +92,45 @@ def test_leak_in_pid_1_is_fixed_by_a_container_restart(cluster: Cluster, shop: S
     wait_for(
         lambda: (counts := shop.watch_client("viewers", 4))[0] and not counts[1], "every request to be answered", 60
     )
+
+
+@pytest.fixture
+def asymmetric_client(cluster: Cluster) -> Iterator[None]:
+    """A client outside the inventory reaches a NodePort through eth0, and the node's route back leaves by eth1."""
+    node, port = ADDRESSES["node-1"], workloads.NODE_PORTS["web"]
+    cluster.run(
+        "sh", "-ec", f"""ip link add back up type veth peer name eth1 netns {cluster.node_init}
+        ip address add 10.89.0.1/24 dev back; ip address add 10.99.0.1/32 dev back
+        sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.back.rp_filter=0 net.ipv4.conf.br0.arp_announce=2
+        ip route add {node} dev br0 src 10.99.0.1 table 99; ip rule add dport {port} table 99""",
+    )  # fmt: skip
+    cluster.run_on(
+        "node-1",
+        "ip address add 10.89.0.20/24 dev eth1; ip link set eth1 up; ip route add 10.99.0.0/24 via 10.89.0.1; "
+        "sysctl -qw net.ipv4.conf.all.rp_filter=1",
+    )
+    client = f"echo $$ >outside.pid; exec {sys.executable} {HERE}/workload.py client {node} {port} 10"
+    cluster.start("outside", "sh", "-c", client)
+    yield
+    cluster.run("sh", "-ec", "kill $(cat outside.pid); ip link delete back; ip rule delete table 99")
+    cluster.run_on("node-1", "sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.eth0.rp_filter=0")
+
+
+@pytest.mark.usefixtures("shop", "asymmetric_client")
+def test_strict_rp_filter_at_a_node_port_is_fixed_by_loose_mode(cluster: Cluster) -> None:
+    def has_counted(pattern: str) -> bool:
+        """Whether the latest line of the client, "ANSWERED FAILED", matches."""
+        lines = (cluster.directory / "outside.log").read_text().splitlines()
+        return bool(lines and re.fullmatch(pattern, lines[-1]))
+
+    wait_for(lambda: has_counted(r"0 [1-9]\d*"), "requests to fail")
+    host = diagnose(cluster)
+    (cause,) = list_causes(host)
+    assert "rp_filter" in cause["summary"]
+    (fix,) = host["proposals"]
+    result = approve(cluster, fix)
+    assert (result["state"], result["effect"]) == ("done", "resolved")
+    wait_for(lambda: has_counted(r"[1-9]\d* 0"), "every request to be answered")
 
 
 def test_kube_proxy_without_the_api_server_is_reported(cluster: Cluster, shop: Shop, mode: str) -> None:
