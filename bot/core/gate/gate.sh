@@ -56,7 +56,7 @@ gate_probe() {
   elif [ -f "$DIR/previous/probes/$1" ]; then
     . "$DIR/previous/probes/$1"
   else
-    gate_skip "${1%.*}" "this version is not installed: $REINSTALL"
+    gate_skip "${1%.*}" "this version is not installed: $REINSTALL, or upgrade the bot if it is older than the gate"
   fi
 }
 

@@ -21,7 +21,7 @@ SECURITY_REVISION = 1
 GATE_PATH = "/usr/libexec/netdiag/gate"
 REINSTALL_ADVICE = "run the installer from `netdiag gate script` on the host"
 MISSING_PROBE_REASON = f"this version is not installed: {REINSTALL_ADVICE}"
-"""The gate's error for a probe file that it does not have."""
+"""How the gate's error begins for a probe file that it does not have."""
 _REFUSED_STATUS = 77
 _MAX_INTERVAL_CENTISECONDS = 3000
 """The longest time between two samples that the gate accepts, in hundredths of a second."""

@@ -74,5 +74,5 @@ def _list_outdated_probes(raw_visit: RawVisit) -> set[str]:
         for probe in probes
         if probe.name in list_previous_files()
         and probe_file_name(probe) in ordinary_files
-        and any(reading.stderr == MISSING_PROBE_REASON for reading in readings.get(probe.name, {}).values())
+        and any(reading.stderr.startswith(MISSING_PROBE_REASON) for reading in readings.get(probe.name, {}).values())
     }
