@@ -60,7 +60,7 @@ def test_netdiag_runs_a_playbook_and_a_recording_of_0_1_0_without_the_layer(
     [
         (*CONSOLE_SCRIPT, "--help"),  # imports every command
         ("-m", "netdiag_demo", "--help"),
-        ("-c", "import netdiag_launcher, netdiag_demo.fleet.supervisor"),
+        ("-m", "netdiag_demo.fleet.supervisor", "1", "/dev/null/fleet", "0", "", ""),  # ends for lack of a directory
     ],
     ids=["netdiag", "demo", "supervisor"],
 )
