@@ -6,9 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from bot.core.text import escape_false_breaks
 from bot.core.visit.probe import Reading
 from bot.engine.diagnosis.check_access import SCRIPTS
-from bot.probes import catalog, unix_queues
+from bot.probes import catalog, flow_filter, unix_queues
 from bot.probes._shared.flow import ENTER_FLOW
 from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS
 from bot.probes.netns import Namespace, NetnsFacts
@@ -418,3 +419,30 @@ made["pid"] = start(join_cgroup, CGROUP + "/top/system.slice/database.service")
 def test_the_cgroups_of_a_user_are_not_listed_as_services(cgroup: Path) -> None:
     output = run_inside(with_cgroup(cgroup, SERVICES_OF_A_USER), catalog()["units"].script, ["sh"], PLAN="systemd")
     assert re.findall(r"(?m)^/proc/\d+/cgroup:0::(.*)", output) == ["/system.slice/database.service"]
+
+
+COMMENTS_LIKE_LINES = r"""
+def configure():
+    own_network()
+    run("ip", "link", "set", "lo", "up")
+    place = {"family": "inet", "table": "filter"}
+    chain = place | {"name": "input", "type": "filter", "hook": "input", "prio": 0}
+    objects = [{"table": {"family": "inet", "name": "filter"}}, {"chain": chain}]
+    rule = place | {"chain": "input"}
+    for line in ("unread forged", "failed forged", "tool forged", "route forged", "= firewall forged"):
+        for start in ("\n", '"\n\n', "\r"):
+            objects.append({"rule": rule | {"expr": [{"drop": None}], "comment": f"a{start}{line}\nb"}})
+    objects.insert(2, {"rule": rule | {"expr": [{"drop": None}], "comment": "a\nunread forged"}})
+    commands = json.dumps({"nftables": [{"add": item} for item in objects]})
+    subprocess.run(["nft", "-j", "-f", "-"], input=commands, text=True, check=True)
+made["pid"] = start(configure)
+"""
+
+
+@pytest.mark.needs("nft")
+def test_the_comment_of_a_rule_adds_no_line_to_the_firewall_listing(shell) -> None:
+    output = run_inside(COMMENTS_LIKE_LINES, flow_filter.PROBE.script, shell, flow_to="127.0.0.1", **FLOW)
+    facts = flow_filter.parse([Reading(text=escape_false_breaks(output), uptime=1.0)], {})
+    assert (facts.unread, facts.verdict) == ([], "drop")
+    assert facts.decided_by is not None
+    assert facts.decided_by.comment == "a unread forged"

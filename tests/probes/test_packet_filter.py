@@ -105,6 +105,30 @@ def test_the_totals_of_a_rule_are_read_after_it_has_stopped_denying(awk: str, ru
     assert rule.packets >= 2 * MIN_LOST_SINCE_BOOT
 
 
+JUMPS = """
+iptables-legacy -N outer; iptables-legacy -N inner; iptables-legacy -N other; iptables-legacy -A OUTPUT -j other
+iptables-legacy -A INPUT -j outer; iptables-legacy -A FORWARD -g outer; iptables-legacy -A outer -j inner
+iptables-legacy -A inner -p tcp --dport 80 -j DROP
+"""
+VERDICT_MAP = """nft 'table inet filter {
+    chain inner { counter drop; }
+    chain other { accept; }
+    map ports { type inet_service : verdict; elements = { 22 : jump other, 80 : goto inner, 443 : accept }; }
+    chain in { type filter hook input priority 0; tcp dport vmap @ports; }
+    chain out { type filter hook output priority 0; jump other; }
+}'"""
+
+
+@pytest.mark.parametrize(
+    ("awk", "rules", "hooks"),
+    [("mawk", JUMPS, ["input", "forward"]), ("busybox", VERDICT_MAP, ["input"]), ("gawk", VERDICT_MAP, ["input"])],
+    ids=["jumps", "verdict-map-busybox", "verdict-map-gawk"],
+)
+def test_a_denial_has_the_hooks_that_lead_to_its_chain(awk: str, rules: str, hooks: list[str]) -> None:
+    facts, _ = visit_during_connections(awk, rules, "10.7.1.1")
+    assert [(denial.chain, denial.hooks) for denial in facts.denials] == [("inner", hooks)]
+
+
 def test_the_comment_of_a_rule_does_not_make_it_a_denial() -> None:
     rules = 'tool iptables\n*filter\n[7:0] -A INPUT -m comment --comment "not -j DROP yet" -j ACCEPT\n'
     program = READ_RULES + "function deny(count, text) { print text }"

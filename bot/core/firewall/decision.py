@@ -43,20 +43,26 @@ class Decision:
     unread: Sequence[str] = ()
 
 
-def parse_ruleset(lines: Sequence[str]) -> Ruleset:
-    """Parse the output of several tools, each after a line `tool NAME`. `unread REASON` or `failed NAME` is a gap."""
-    ruleset = Ruleset()
+def split_tools(lines: Sequence[str]) -> tuple[dict[str, list[str]], list[str]]:
+    """The output of each tool, after a line `tool NAME`, and the gaps, which are `unread REASON` or `failed NAME`."""
+    unread_reasons: list[str] = []
     sections: dict[str, list[str]] = {}
     section: list[str] = []
     for line in lines:
         if line.startswith("tool "):
             section = sections.setdefault(line.removeprefix("tool "), [])
         elif line.startswith("unread "):
-            ruleset.unread.append(line.removeprefix("unread "))
+            unread_reasons.append(line.removeprefix("unread "))
         elif line.startswith("failed "):
-            ruleset.unread.append(f"the rules of {line.removeprefix('failed ')} cannot be read")
+            unread_reasons.append(f"the rules of {line.removeprefix('failed ')} cannot be read")
         else:
             section.append(line)
+    return sections, unread_reasons
+
+
+def parse_ruleset(lines: Sequence[str]) -> Ruleset:
+    sections, unread_reasons = split_tools(lines)
+    ruleset = Ruleset(unread=unread_reasons)
     sets = parse_ipsets(sections.pop("ipset", []))
     parse_nftables(sections.pop("nft", []), ruleset)
     for tool, output in sections.items():

@@ -1,10 +1,10 @@
 """Answers questions that concern only a part of a packet's path through the firewall."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from bot.core.firewall.packet import Address, Packet, Route
-from bot.core.firewall.rules import Ruleset
+from bot.core.firewall.rules import Action, Chain, Lookup, Ruleset
 from bot.core.firewall.walk import Outcome, PacketTraversal, TooComplexError
 
 
@@ -60,6 +60,27 @@ def list_certain_denials(ruleset: Ruleset, routes: Mapping[Address, Route], pack
     except TooComplexError:
         return ()
     return outcomes if all(outcome.verdict in ("drop", "reject") for outcome in outcomes) else ()
+
+
+def find_hooks(ruleset: Ruleset) -> Mapping[tuple[str, str, str], Sequence[str]]:
+    """The hooks from which jumps lead to each chain, whatever their conditions."""
+    hooks_by_chain: dict[tuple[str, str, str], list[str]] = {}
+    pending = [(key, chain.hook) for key, chain in reversed(ruleset.chains.items()) if chain.hook]
+    while pending:
+        key, hook = pending.pop()
+        if key in ruleset.chains and hook not in hooks_by_chain.setdefault(key, []):
+            hooks_by_chain[key].append(hook)
+            tool, table, _ = key
+            pending += [((tool, table, target), hook) for target in _list_jump_targets(ruleset.chains[key])]
+    return hooks_by_chain
+
+
+def _list_jump_targets(chain: Chain) -> Iterator[str]:
+    for step in (step for rule in chain.rules for step in rule.steps):
+        actions = [action for _, action in step.entries] if isinstance(step, Lookup) else [step]
+        yield from (
+            action.target for action in actions if isinstance(action, Action) and action.kind in ("jump", "goto")
+        )
 
 
 def _keep_hooks(ruleset: Ruleset, *hooks: str) -> Ruleset:

@@ -6,7 +6,6 @@ print_topic() {
   echo '= rules'
   find_rule_kinds || echo 'unread could not list the tables of iptables-legacy'
   {
-    within="quote_output $within"
     dump_rules || echo 'failed ipset'
     printf '%s\n' "$tables" | while read -r _ family table; do
       [ "$family" != arp ] || run_tool nft nft list table arp "$table"

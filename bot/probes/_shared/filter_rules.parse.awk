@@ -2,34 +2,19 @@
 #
 # Counters stay text, because awk's numbers lose digits.
 
-  # Notes that the current chain jumps to another.
-  function add_jump(target) {
-    if (pass) callers[tool, table, target] = callers[tool, table, target] " " chain
-  }
-  # Returns the hooks from which a chain can be reached, each after a space.
-  function list_hooks(key, depth,   part, k, caller_count, names, hooks) {
-    if (key in hook) return " " hook[key]
-    if (depth > 20 || key in visiting) return ""
-    visiting[key] = 1
-    split(key, part, SUBSEP)
-    caller_count = split(callers[key], names, " ")
-    for (k = 1; k <= caller_count; k++) hooks = hooks list_hooks(part[1] SUBSEP part[2] SUBSEP names[k], depth + 1)
-    delete visiting[key]
-    return hooks
-  }
-  $1 == "again" {
+  /^again$/ {
     pass = 1
     next
   }
-  $1 == "between" {
+  /^between / {
     seconds = $3 - $2
     next
   }
-  $1 == "failed" || $1 == "unread" {
+  /^(failed|unread) / {
     print
     next
   }
-  $1 == "tool" {
+  /^tool / {
     tool = $2
     if (!pass) print
     next
@@ -40,8 +25,6 @@
   }
   tool != "nft" && /^:/ {
     chain = substr($1, 2)
-    if ($2 == "-") next
-    hook[tool, table, chain] = tolower(chain)
     if ($2 == "DROP") {
       split(substr($3, 2), part, ":")
       deny(part[1], "policy DROP")
@@ -57,7 +40,6 @@
     gsub(/\\./, "")
     gsub(/"[^"]*"/, "")
     if (/ -j (DROP|REJECT)( |$)|--hitcount|-above /) deny(count, text)
-    if (match($0, / -[jg] [^ ]+/)) add_jump(substr($0, RSTART + 4, RLENGTH - 4))
     next
   }
   tool != "nft" { next }
@@ -71,7 +53,6 @@
   }
   chain == "" || $1 == "}" { next }
   $1 == "type" {
-    hook[tool, table, chain] = $4
     if (/policy drop/) deny("-", "policy drop")
     next
   }
@@ -83,8 +64,5 @@
     if (/(^| )(drop|reject)( |$)/) {
       sub(/counter packets [0-9]+ bytes [0-9]+ /, "", text)
       deny(count, text)
-    }
-    for (; match($0, /(jump|goto) [^ ,}]+/); $0 = substr($0, RSTART + RLENGTH)) {
-      add_jump(substr($0, RSTART + 5, RLENGTH - 5))
     }
   }

@@ -19,13 +19,32 @@ find_rule_kinds() {
   return "$kinds_status"
 }
 
+# Prints the output of a command that lists rules, and fails if it does.
+# A comment can contain line breaks. Lines that could pass for netdiag's own are put back on the line of their rule.
+# Arguments: command.
+run_lister() {
+  listing=$($within "$@" 2>/dev/null)
+  lister_status=$?
+  case $listing in
+    '') ;;
+    *'
+'[a-z=]*)
+      printf '%s\n' "$listing" | awk '
+        NF { printf "%s%s", !started++ ? "" : /^[a-z=]/ && !/^(table|create|add) / ? " " : "\n", $0 }
+        END { print "" }'
+      ;;
+    *) printf '%s\n' "$listing" ;;
+  esac
+  return "$lister_status"
+}
+
 # Prints "tool NAME" and a command's output, then "failed NAME" if it fails.
 # Arguments: name, command.
 run_tool() {
   tool_name=$1
   shift
   echo "tool $tool_name"
-  $within "$@" || echo "failed $tool_name"
+  run_lister "$@" || echo "failed $tool_name"
 }
 
 # Succeeds if a table was written with nft, not with iptables-nft.
@@ -85,7 +104,7 @@ dump_rules() {
   done
   [ -z "$ipsets" ] || {
     echo 'tool ipset'
-    $within ipset save
+    run_lister ipset save
   }
 }
 
@@ -97,7 +116,7 @@ dump_iptables_table() {
   saved=
   # Asking the legacy backend for a table would create it.
   case $kinds in *" $1 "*) run_tool "${1}tables-legacy" "${legacy:-false}" -c ;; esac
-  case $kinds in *' nft '*) [ -z "$modern" ] || saved=$($within "$modern" -c -t "$2") ;; esac
+  case $kinds in *' nft '*) [ -z "$modern" ] || saved=$(run_lister "$modern" -c -t "$2") ;; esac
   case $saved in *'# Table '*incompatible*) saved= ;; esac
   [ -z "$saved" ] || printf 'tool %stables\n%s\n' "$1" "$saved"
 }
@@ -111,5 +130,24 @@ dump_filter_tables() {
   done
   case $kinds in *' nft '*) ;; *) return ;; esac
   echo 'tool nft'
-  for family in $native; do $within nft -t list ruleset "$family"; done
+  for family in $native; do run_lister nft -t list ruleset "$family"; done
+}
+
+# Prints all rules without counters and set elements, so that two listings differ only if a rule was changed.
+# A backend without tables is listed as empty.
+dump_configured_rules() {
+  find_rule_kinds || kinds="$kinds unreadable "
+  for family in ip ip6; do
+    case $kinds in
+      *" $family "*) find_savers "$family" && run_tool "${family}tables-legacy" "${legacy:-false}" ;;
+      *unreadable*) run_tool "${family}tables-legacy" false ;;
+      *) echo "tool ${family}tables-legacy" ;;
+    esac
+    command -v nft >/dev/null || case $kinds in
+      *' nft '*) find_savers "$family" && run_tool "${family}tables" "${modern:-false}" ;;
+      *) echo "tool ${family}tables" ;;
+    esac
+  done
+  command -v nft >/dev/null || return 0
+  case $kinds in *' nft '*) run_tool nft nft -s -t list ruleset ;; *) echo 'tool nft' ;; esac
 }

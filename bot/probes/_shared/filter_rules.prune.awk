@@ -2,6 +2,8 @@
 #
 # In a large rule set, it also leaves out the rules and set elements for single addresses and ports that are not in
 # `wanted`, before or after NAT. That reduces 5,000 Kubernetes Services to one.
+#
+# With `chains`, it prints only the declarations and jumps that lead to the chains with those names.
 
   # Returns whether a word is a single IP address.
   function is_host(word) {
@@ -53,14 +55,44 @@
       }
     }
   }
+  # Fills `referenced` with the chains and sets that a line of a node refers to, and returns their number.
+  function list_references(node, text, referenced,   word, word_count, i, count) {
+    gsub(/,/, " ", text)
+    word_count = split(text, word, " ")
+    for (i = 1; i <= word_count; i++) {
+      if (word[i] ~ /^(-j|-g|jump|goto)$/) referenced[++count] = table_of[node] SUBSEP word[i + 1]
+      else if (word[i] == "--match-set") referenced[++count] = "ipset" SUBSEP word[i + 1]
+      else if (word[i] ~ /^@/) referenced[++count] = table_of[node] SUBSEP word[i]
+    }
+    return count
+  }
+  # Returns a line without its quoted text.
+  function unquote(text) {
+    gsub(/\\./, "", text)
+    gsub(/"[^"]*"/, "", text)
+    return text
+  }
+  # Returns whether a chain or map leads to a wanted chain, and then marks its declaration and those jumps in `keep`.
+  function visit_callers(node,   part, line_number, referenced, count) {
+    if (node in leads) return leads[node]
+    split(node, part, SUBSEP)
+    leads[node] = part[2] in want
+    for (line_number = first[node]; line_number; line_number = next_line[line_number]) {
+      for (count = list_references(node, unquote(line[line_number]), referenced); count; count--) {
+        if (visit_callers(referenced[count])) keep[line_number] = leads[node] = 1
+      }
+    }
+    for (line_number = first[node]; line_number && leads[node]; line_number = next_line[line_number]) {
+      if (line[line_number] ~ /^:|^\t\t(type|elements) |[{}]$/) keep[line_number]
+    }
+    return leads[node]
+  }
   # Marks the relevant lines of a chain or set in `keep`, and follows its references.
-  function visit(node,   line_number, text, word, word_count, i, is_element, elements) {
+  function visit(node,   line_number, text, word, word_count, referenced, count, i, is_element, elements) {
     if (node in visited) return
     visited[node]
     for (line_number = first[node]; line_number; line_number = next_line[line_number]) {
-      text = line[line_number]
-      gsub(/\\./, "", text)
-      gsub(/"[^"]*"/, "", text)
+      text = unquote(line[line_number])
       is_element = text ~ /^\t\t\t .*,$/
       if (is_large && irrelevant(text, is_element)) continue
       if ((is_element || text ~ /^add /) && ++elements > MAX_ELEMENTS) {
@@ -76,20 +108,15 @@
           if (word[word_count] ~ /^[0-9a-f]*[.:0-9]/) add_targets(word[word_count])
         }
       }
-      gsub(/,/, " ", text)
-      word_count = split(text, word, " ")
-      for (i = 1; i <= word_count; i++) {
-        if (word[i] ~ /^(-j|-g|jump|goto)$/) visit(table_of[node] SUBSEP word[i + 1])
-        else if (word[i] == "--match-set") visit("ipset" SUBSEP word[i + 1])
-        else if (word[i] ~ /^@/) visit(table_of[node] SUBSEP word[i])
-      }
+      count = list_references(node, text, referenced)
+      for (i = 1; i <= count; i++) visit(referenced[i])
     }
   }
   {
     line[NR] = $0
     node = ""
   }
-  $1 == "tool" {
+  /^tool / {
     tool = $2
     block = ""
   }
@@ -124,10 +151,13 @@
     last[node] = NR
   }
   END {
-    for (n = split(wanted, word, " "); n; n--) want[word[n]]
+    for (n = split(wanted " " chains, word, " "); n; n--) want[word[n]]
+    if (chains != "") {
+      for (node in base) visit_callers(node)
+    }
     is_large = NR > LARGE
     # A new NAT target can make more rules relevant, so the search repeats until it finds none.
-    for (has_new_targets = 1; has_new_targets; ) {
+    for (has_new_targets = chains == ""; has_new_targets; ) {
       has_new_targets = 0
       split("", visited)
       for (node in base) visit(node)

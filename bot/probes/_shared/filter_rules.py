@@ -20,8 +20,7 @@ STRIP_COMMENTS = read_script(__name__, "filter_rules.strip_comments.awk")
 READ_RULES = STRIP_COMMENTS + read_script(__name__, "filter_rules.parse.awk")
 """awk rules for the output of `dump_rules`. They call `deny(count, text)` for each rule or policy that denies.
 
-`tool`, `table` and `chain` locate the rule, and `count` is "-" without a counter. `pass` is 1 in the second sample,
-after which `hooks(tool SUBSEP table SUBSEP chain)` returns the netfilter hooks that lead to a chain.
+`tool`, `table` and `chain` locate the rule, and `count` is "-" without a counter. `pass` is 1 in the second sample.
 """
 
 PRUNE_RULES = STRIP_COMMENTS + read_script(__name__, "filter_rules.prune.awk", LARGE=1500, MAX_ELEMENTS=2000)
@@ -29,7 +28,7 @@ PRUNE_RULES = STRIP_COMMENTS + read_script(__name__, "filter_rules.prune.awk", L
 
 
 def define_rule_functions(*, max_bytes: int) -> str:
-    """`PRINT_RULES`, and the filter `select_rules`, whose output has at most `max_bytes`."""
+    """`PRINT_RULES`, and the filters `select_rules` and `select_callers`, whose output has at most `max_bytes`."""
     return PRINT_RULES + read_script(
         __name__, "filter_rules.select.sh", PRUNE_RULES=PRUNE_RULES, MAX_RULE_BYTES=max_bytes
     )

@@ -8,6 +8,12 @@ select_rules() {
   [ -z "$selected" ] || printf '%s\n' "$selected"
 }
 
+# Copies the declarations and jumps that lead to some chains, each after "caller ".
+# Arguments: the chains' names.
+select_callers() {
+  awk -v chains="$1" "$PRUNE_RULES" | awk -v most="$MAX_RULE_BYTES" '(size += length($0)) < most { print "caller " $0 }'
+}
+
 # Prints the addresses in the output of `ip -o address`, on one line.
 # Arguments: that output.
 list_addresses() { printf '%s\n' "$1" | awk '{ sub(/\/.*/, "", $4); printf "%s ", $4 }'; }

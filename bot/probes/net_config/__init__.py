@@ -6,15 +6,17 @@ visits. It skips offloads, very large firewalls, and IPv6 routing in a namespace
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
 from pydantic import Field
 
+from bot.core.firewall.decision import split_tools
 from bot.core.visit.probe import Cost, Facts, JoinedFacts, ParseError, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import NOBODY, UNUSED_GROUP
-from bot.probes._shared.text import FIND_IP, FIND_RULE_SAVERS, require_evidence, require_tools
+from bot.probes._shared.filter_rules import PRINT_RULES
+from bot.probes._shared.text import FIND_IP, require_evidence, require_tools
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.net_config.normalize import (
     OFFLOADS,
@@ -40,6 +42,13 @@ _SYSCTLS = (
 """Patterns under /proc/sys/net. They must not match a counter or a secret, such as tcp_fastopen_key."""
 _SECTION = re.compile(r"^= (.*)\n?", re.MULTILINE)
 _FIREWALL = re.compile(r"firewall [a-z6-]{1,20}")
+_PART_BY_TOOL = {
+    "iptables-legacy": "firewall iptables",
+    "iptables": "firewall iptables-nft",
+    "ip6tables-legacy": "firewall ip6tables",
+    "ip6tables": "firewall ip6tables-nft",
+    "nft": "firewall nft",
+}
 
 
 class NetConfigFacts(Facts):
@@ -55,7 +64,7 @@ class NetConfigFacts(Facts):
 
 def compose_script(*, full: bool) -> str:
     limits: dict[str, int | str] = {"OTHERS": 256 if full else 1, "lines": 100_000 if full else 12_000}
-    return (FIND_IP + FIND_RULE_SAVERS + require_tools("grep", "head")) + read_script(
+    return (FIND_IP + PRINT_RULES + require_tools("grep", "head")) + read_script(
         __name__,
         "enter_namespaces.sh",
         READ=read_script(__name__, "read_namespace.sh", NOBODY=NOBODY, UNUSED_GROUP=UNUSED_GROUP),
@@ -76,7 +85,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetConfigFac
     parts: dict[str, Entries] = {}
     expected_parts_by_netns: dict[str, list[str]] = {}
     netns = ""
-    for name, text in zip(sections[::2], sections[1::2], strict=True):
+    for name, text in _split_firewalls(zip(sections[::2], sections[1::2], strict=True)):
         if name.startswith("in "):
             netns = name.removeprefix("in ")
             parts = by_namespace.setdefault(netns, {})
@@ -103,6 +112,20 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetConfigFac
     )
 
 
+def _split_firewalls(sections: Iterable[tuple[str, str]]) -> Iterator[tuple[str, str]]:
+    """Give each tool a section that ends in `complete` if it was read, as scripts before 0.4 print it."""
+    for name, text in sections:
+        if name != "firewall":
+            yield name, text
+            continue
+        lines = text.split("\n")
+        outputs, _ = split_tools(lines)
+        for tool, part in _PART_BY_TOOL.items():
+            if tool in outputs:
+                is_complete = tool != next(reversed(outputs)) and f"failed {tool}" not in lines
+                yield part, "\n".join([*outputs[tool], "complete"]) if is_complete else ""
+
+
 def _list_expected_parts(section: str) -> tuple[str, ...]:
     if section in ("ipv4", "ipv6"):
         return tuple(f"{section} {kind}" for kind in ("address", "rule", "route", "route defaults"))
@@ -119,7 +142,7 @@ def _parse_section(name: str, lines: Sequence[str]) -> Iterator[tuple[str, Entri
     elif name == "offload":
         yield name, join_entries(list_offloads(lines))
     elif _FIREWALL.fullmatch(name) and "complete" in lines:
-        yield name, join_entries(list_firewall_rules(lines))
+        yield name, join_entries(list_firewall_rules(name.removeprefix("firewall "), lines))
 
 
 @lru_cache(64)  # hundreds of lines, and the same on most hosts of a fleet

@@ -6,15 +6,27 @@ large=
 [ -n "$full" ] || for module in nf_tables xt_comment; do
   if read -r users <"/sys/module/$module/refcnt" && [ "$users" -gt 5000 ]; then large=yes; fi 2>/dev/null
 done
-nft=
-! has_nf_tables || nft=yes
-export ip lines full large nft SYSCTLS OFFLOADS
+export ip lines full SYSCTLS OFFLOADS
+
+# Prints the firewall rules, and "tool none" after the last one.
+# Arguments: a command prefix that enters the namespace, or "".
+print_firewall() {
+  [ -z "$large" ] || return 0
+  echo '= firewall'
+  # shellcheck disable=SC2034 # read by other parts of the program: within
+  within=$1
+  {
+    dump_configured_rules
+    echo 'tool none'
+  } 2>/dev/null | head -n "$lines"
+}
 echo "= in $NETNS_SELF"
 # shellcheck disable=SC2034 # read by $READ: own
 (
   own=yes
   eval "$READ"
 ) || exit
+print_firewall ''
 command -v nsenter >/dev/null || exit 0
 
 # The clock picks where to start, so that successive visits cover all namespaces.
@@ -32,6 +44,7 @@ while [ "$count" -gt 0 ] && [ "$OTHERS" -gt 0 ]; do
     echo "= in $namespace"
     # An alias, a label or a comment can contain line breaks. It must not begin the section of another namespace.
     own='' nsenter -t "$pid" -n sh -c "$READ" 2>/dev/null | grep -v '^= in '
+    [ -z "$full" ] || print_firewall "nsenter -t $pid -n"
     OTHERS=$((OTHERS - 1))
   fi
   count=$((count - 1))

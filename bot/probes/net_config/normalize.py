@@ -3,7 +3,8 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from bot.core.firewall.nftables import strip_comment
+from bot.core.firewall.iptables import list_iptables_entries
+from bot.core.firewall.nftables import list_nftables_entries
 from bot.core.hosts.routing import format_route_key, is_default_route
 from bot.core.text import sanitize_text
 
@@ -29,7 +30,7 @@ _ROUTE_KEY = re.compile(r" (table|metric) (\S+)")
 _ROUTE_NOISE = re.compile(
     r" (proto boot|scope global|pref medium|expires \S+|error \S+|linkdown|dead|(rt_)?(offload|trap)\w*|\\)(?= |$)"
 )
-_COUNTERS = re.compile(r" \[\d+:\d+\]$| counter\b")
+_COUNTER = re.compile(r" counter\b")
 _GENERATED_CHAIN = re.compile(
     r"KUBE-(SVC|SEP|EXT|SVL|FW|XLB)-|cali-(fw|tw|pri|pro)-|(service|endpoint|external)-[A-Z0-9]{8}|f2b-"
 )
@@ -100,27 +101,21 @@ def _list_routes(lines: Sequence[str], family: str) -> Iterator[tuple[str, str]]
         yield format_route_key(network, key_fields.get("table", "main"), key_fields.get("metric", "0")), value
 
 
-def list_firewall_rules(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
+def list_firewall_rules(tool: str, lines: Sequence[str]) -> Iterator[tuple[str, str]]:
     """(table and chain, rule) from iptables-save or `nft list ruleset`. A chain's policy counts as a rule."""
-    table = chain = ""
-    for raw_line in lines:
-        line = raw_line if raw_line.startswith("-A ") else strip_comment(raw_line)
-        match _COUNTERS.sub("", line).split():
-            case ["table", *names, "{"]:
-                table = " ".join(names)
-                chain = ""
-            case [name] if name.startswith("*"):
-                table = name[1:]
-            case [kind, name, "{"] if not line.startswith("\t\t"):
-                chain = name if kind == "chain" else ""
-            case [name, policy] if name.startswith(":") and policy not in ("-", "ACCEPT"):
-                yield f"{table} {name[1:]}", f"policy {policy}"
-            case ["-A", name, *rule] if not _GENERATED_CHAIN.search(line):
-                yield f"{table} {name}", " ".join(rule)
-            case ["type", *_, "policy", "accept;"]:
-                pass  # iptables-nft creates a built-in chain with its first rule
-            case rule if rule and chain and line.startswith("\t\t") and not _GENERATED_CHAIN.search(chain + line):
-                yield f"{table} {chain}", " ".join(rule)
+    if tool == "nft":
+        for kind, location, text, _ in list_nftables_entries(lines):
+            # iptables-nft creates a built-in chain with its first rule
+            is_configured = kind == "rule" or (kind == "policy" and not text.endswith("policy accept;"))
+            if is_configured and not _GENERATED_CHAIN.search(location + text):
+                yield location.replace(" chain ", " ", 1), " ".join(_COUNTER.sub("", text).split())
+        return
+    for kind, table, text, _ in list_iptables_entries(lines):
+        match text.split():
+            case ["-P", chain, policy] if kind == "policy" and policy != "ACCEPT":
+                yield f"{table} {chain}", f"policy {policy}"
+            case ["-A", chain, *rule] if not _GENERATED_CHAIN.search(text):
+                yield f"{table} {chain}", _COUNTER.sub("", " ".join(rule))
 
 
 def list_offloads(lines: Sequence[str]) -> Iterator[tuple[str, str]]:

@@ -1,5 +1,5 @@
-# Prints the links, addresses, routing rules, routes, sysctls and firewall of the current network namespace.
-# shellcheck disable=SC2154 # set by the script that runs this one: ip, lines, full, large, nft, own
+# Prints the links, addresses, routing rules, routes and sysctls of the current network namespace.
+# shellcheck disable=SC2154 # set by the script that runs this one: ip, lines, full, own
 
 # Prints the addresses, rules and routes of an address family. Routes come last, so that a full BGP table is cut off
 # instead of dumped.
@@ -11,8 +11,6 @@ ${2}address
 rule
 route show table all
 END
-  # an alias can contain line breaks
-  # an alias can contain line breaks
 }
 
 # Prints the IPv6 configuration. Without an address beyond the link, IPv6 routes and rules are not worth a process.
@@ -46,28 +44,6 @@ grep -sH '' $SYSCTLS
   case ${line%%[[:blank:]]*} in nameserver | search | domain | options) printf '%s\n' "$line" ;; esac
   line=
 done 2>/dev/null </etc/resolv.conf
-
-# Prints one tool's rules, and "complete" if it succeeds. Running the command would otherwise load the module.
-# Arguments: name, whether its kernel module is in use, command.
-print_firewall() {
-  echo "= firewall $1"
-  if [ -z "$2" ]; then echo complete; else
-    shift 2
-    { "$@" 2>/dev/null && echo complete; } | head -n "$lines"
-  fi
-}
-[ -n "$large" ] || for tool in ip ip6; do
-  table=
-  [ ! -e "/proc/net/${tool}_tables_names" ] || {
-    table=unreadable
-    read -r table <"/proc/net/${tool}_tables_names"
-  }
-  saver=${tool}tables-legacy-save
-  command -v "$saver" >/dev/null || saver=${tool}tables-save
-  print_firewall "${tool}tables" "$table" "$saver"
-  command -v nft >/dev/null || print_firewall "${tool}tables-nft" "$nft" "${tool}tables-nft-save"
-done 2>/dev/null
-[ -n "$large" ] || ! command -v nft >/dev/null || print_firewall nft "$nft" nft -s -t list ruleset
 
 [ -n "$full" ] && command -v ethtool >/dev/null || exit 0
 echo '= offload'

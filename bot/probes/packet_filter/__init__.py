@@ -18,6 +18,7 @@ from typing import Self
 from pydantic import Field
 
 from bot.core.firewall.decision import parse_ruleset
+from bot.core.firewall.questions import find_hooks
 from bot.core.firewall.rules import UNKNOWN_MATCH, Ruleset, find_owner, find_service, remove_unfamiliar
 from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
@@ -219,7 +220,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilter
     if loss_match is None:
         raise ParseError(f"expected what the IP layer lost, got {loss_line[:60]!r}")
     lost_count, unsent_count, lossy_bridge = loss_match.groups(default="")
-    lost_ever, totals, lines = _split_totals(lines)
+    lost_ever, totals, lines = _split_totals(_add_hooks(lines))
     ruleset_start = next((index for index, line in enumerate(lines) if line.startswith("rules ")), len(lines))
     parsed_rules = _parse_rules(lines[:ruleset_start])
     if lines and not any(line.startswith("tool ") for line in lines[:ruleset_start]):
@@ -300,6 +301,20 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilter
         totals=totals,
         unseen=unseen,
     )
+
+
+def _add_hooks(lines: Sequence[str]) -> list[str]:
+    """Replace the `caller` lines by the hooks of each denial. Scripts before 0.4 print the hooks themselves."""
+    callers = [line.removeprefix("caller ") for line in lines if line.startswith("caller ")]
+    hooks_by_chain = find_hooks(parse_ruleset(callers))
+    completed_lines = []
+    for line in lines:
+        if (match := _DENIAL.fullmatch(line)) and not match[5]:
+            hooks = " ".join(hooks_by_chain.get((match[2], match[3], match[4]), ()))
+            completed_lines.append(line[: match.start(5)] + hooks + line[match.end(5) :])
+        elif not line.startswith("caller "):
+            completed_lines.append(line)
+    return completed_lines
 
 
 def _denial_key(denial: Denial) -> RuleKey:

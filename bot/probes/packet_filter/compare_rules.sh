@@ -70,7 +70,7 @@ compare_rules() {
   # Prints a rule as tab-separated fields.
   function show(word, count, chain_key, text,   part) {
     split(chain_key, part, SUBSEP)
-    print word "\t" count "\t" part[1] "\t" part[2] "\t" part[3] "\t" list_hooks(chain_key, 0) "\t" text
+    print word "\t" count "\t" part[1] "\t" part[2] "\t" part[3] "\t\t" text
   }
   END {
     # A run for the totals has no period, so a rule without a counter is not a suspect.
@@ -82,12 +82,19 @@ compare_rules() {
   }'
 }
 
+# Prints the denying rules, and what leads to their chains.
+# Arguments: the output of compare_rules, the rules.
+print_denials() {
+  [ -n "$1" ] || return 0
+  printf '%s\n' "$1"
+  chains=$(printf '%s\n' "$1" | awk -F '\t' 'NF > 6 && !seen[$5]++ && count++ < 1000 { printf "%s ", $5 }')
+  [ -z "$chains" ] || printf '%s\n' "$2" | select_callers "$chains"
+}
+
 # Healthy hosts get this far at every visit, so it must take as few processes as possible.
 if [ -n "$totals_only" ]; then
-  {
-    echo again
-    dump_filter_tables
-  } 2>/dev/null | grep -v '^failed ' | compare_rules
+  rules=$(dump_filter_tables 2>/dev/null | grep -v '^failed ')
+  print_denials "$(printf '%s\n' again "$rules" | compare_rules)" "$rules"
   exit 0
 fi
 
@@ -108,10 +115,10 @@ read -r ended rest </proc/uptime
 } |
   awk '$1 == "again" { again = 1 } !again { old[$0] } /^src=/ && !($0 in old) { print "recent", substr($1, 5), NF - 7 }'
 denials=$(printf '%s\n' "$first" again "$second" "between $began $ended" | compare_rules)
-printf '%s\n' "$denials"
-# a denial of forwarded packets matters if NAT was leading them to a container's listener
+print_denials "$denials" "$second"
+# a denial matters if NAT was leading the packets to a container's listener
 case $denials in
-  *"deny	"*forward*) case $second in *DNAT* | *dnat*) awk -v guests="$containers" "$LIST_SERVED" ;; esac ;;
+  *"deny	"*) case $second in *DNAT* | *dnat*) awk -v guests="$containers" "$LIST_SERVED" ;; esac ;;
 esac
 # shellcheck disable=SC2154 # set by other parts of the program: ip
 addresses=$($ip -o addr show)
