@@ -11,6 +11,7 @@ import yaml
 
 from bot.core.visit.quotes import find_quotes
 from bot.probes import kernel_log
+from bot.probes.failing_flows.logs import split_logs
 from bot.probes.failing_flows.script import FIND_LIMITS
 from bot.probes.keepalived_log import REDUCE
 from bot.probes.keepalived_log.events import parse_events
@@ -120,6 +121,32 @@ def test_a_repeated_network_error_is_reported(awk: str, message: str) -> None:
 @pytest.mark.parametrize("message", ROUTINE_MESSAGES)
 def test_errors_caused_by_clients_and_health_checks_are_ignored(awk: str, message: str) -> None:
     assert read_log(awk, message) == ""
+
+
+HAPROXY_LINE = (
+    '10.0.0.9:39244 [02/Jan/2026:02:59:55.204] web app/app-1 0/0/0/-1/5001 {} 198 - - {}-- 6/6/5/5/0 0/0 "GET /"'
+)
+
+
+@pytest.mark.parametrize(
+    ("line", "message"),
+    [
+        (
+            f"lb-1 haproxy[39]: {HAPROXY_LINE.format(504, 'sH')}",
+            "HTTP 504 from HAProxy, because it timed out after 5.0 s waiting for its backend app/app-1 to respond",
+        ),
+        (
+            f"lb-1 haproxy[39]: {HAPROXY_LINE.format(502, 'SH')}",
+            "HTTP 502 from HAProxy, because its backend app/app-1 reset or closed the connection before responding",
+        ),
+        (f"lb-1 haproxy[39]: {HAPROXY_LINE.format(502, 'RH')}", "HTTP 502"),
+        (f'+0000] "GET / HTTP/1.1" 504 19 "-" "{HAPROXY_LINE.format(504, "sH")}"', "HTTP 504"),
+    ],
+    ids=["timeout", "reset", "unknown state", "in a user agent"],
+)
+def test_a_gateway_error_of_haproxy_names_the_backend_and_what_happened(awk: str, line: str, message: str) -> None:
+    _, fields = split_logs(read_log(awk, line))
+    assert [entry.message for entry in fields["logged_errors"]] == [message]
 
 
 def test_a_rare_error_is_not_reported(awk: str) -> None:

@@ -43,6 +43,14 @@ CONTAINER_CGROUP = f"system.slice/docker-{'c' * 64}.scope"
 USER_CGROUP = f"user.slice/user-{USER}.slice/user@{USER}.service"
 SOMAXCONN = 16
 NGINX_PORT = 8001
+HAPROXY_PORT = 8002
+PROXY_ERRORS = {
+    "nginx": (
+        "{clock} [error] 7#7: *9 upstream timed out while reading response header from upstream, client: 127.0.0.1, "
+        'request: "GET / HTTP/1.1", upstream: "http://127.0.0.1:9/"\n'
+    ),
+    "haproxy": '127.0.0.1:40000 [02/Jan/2026:{clock}.204] a app/one 0/0/0/-1/5001 504 198 - - sH-- 1/1 0/0 "GET /"\n',
+}
 DATABASE_ADDRESS = "10.9.0.2"
 """The address of `db` in the container's /etc/hosts."""
 DATABASE_SOCKET = "/run/database.sock"
@@ -133,7 +141,7 @@ class Tenants:
     def add_rule_comments(self) -> None:
         """Give the container firewall rules whose comments have line breaks.
 
-        Only `show` is tested with them. In a diagnosis, a comment can make its own namespace's rules count as unread.
+        They come last, because a comment with a brace can make its own namespace's rules count as incomplete.
         """
         table = {"family": "inet", "table": "filter"}
         objects = [{"table": {"family": "inet", "name": "filter"}}, {"chain": table | {"name": "input"}}]
@@ -172,9 +180,10 @@ class Tenants:
 
     def _start_other_servers(self) -> None:
         directory = self._make_directory()
-        file = write(directory / f"{self.names.file()}.cfg", "frontend a\n bind 127.0.0.1:8002\n backlog 4096\n")
+        frontend = f"frontend a\n bind 127.0.0.1:{HAPROXY_PORT}\n backlog 4096\n"
+        file = write(directory / f"{self.names.file()}.cfg", f"{frontend}backend app\n server one 127.0.0.1:9\n")
         self.witnesses[file] = "haproxy -f"
-        self._start_server("haproxy", "haproxy", ["-f", str(file)], self._listen(8002), directory)
+        self._start_server("haproxy", "haproxy", ["-f", str(file)], self._listen(HAPROXY_PORT), directory)
 
         directory = self._make_directory()
         self.witnesses[write(directory / "gunicorn.conf.py", "backlog = 4096\n")] = "gunicorn.conf.py"
@@ -450,7 +459,8 @@ class Tenants:
         descriptors: Sequence[OpenFile] = (),
     ) -> None:
         sandbox = sandbox or self.host
-        log = write(sandbox.outside(directory / f"{self.names.file()}.log"), "worker_connections are not enough\n")
+        text = PROXY_ERRORS.get(role, "").format(clock=time.strftime("%T")) + "worker_connections are not enough\n"
+        log = write(sandbox.outside(directory / f"{self.names.file()}.log"), text)
         self.witnesses[log] = "the open log of a server" + (" in the container" if sandbox.user == 0 else "")
         descriptors = [listener.detach(), (log, os.O_WRONLY), *descriptors, *self._open_files(role, sandbox)]
         self._start(role, program, arguments, sandbox=sandbox, directory=directory, descriptors=descriptors)

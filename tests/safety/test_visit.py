@@ -21,6 +21,7 @@ from bot.core.visit.probe import Unknown
 from bot.engine.leads.finder import list_leads
 from bot.engine.show.read import count_host
 from bot.engine.show.topics import TOPICS
+from bot.probes.flow_proxy import FlowProxyFacts
 from tests.lab.playbooks import load_shipped
 from tests.safety.machine import SHELLS
 from tests.safety.names import FORGED_NUMBER
@@ -30,6 +31,7 @@ from tests.safety.visit import (
     CONTAINER_TOPICS,
     HOST_PATH,
     NAMESPACE_TOPICS,
+    PROXY_FLOWS,
     RUN,
     VisitedHost,
     unavailable_reason,
@@ -200,6 +202,16 @@ def test_the_findings_equal_those_for_plain_names(
     assert count_findings(awkward_host) + needs_python == count_findings(plain_host)
     assert count_backlogs(awkward_host) == count_backlogs(plain_host)
     assert list_virtual_routers(awkward_host) == list_virtual_routers(plain_host)
+
+
+def test_a_proxy_of_a_user_yields_only_its_own_backends(hosts: tuple[VisitedHost, VisitedHost]) -> None:
+    for host in hosts:
+        nginx, haproxy = (host.visits[name].snapshot.facts("flow_proxy") for name in PROXY_FLOWS)
+        assert isinstance(nginx, FlowProxyFacts), nginx
+        assert isinstance(haproxy, FlowProxyFacts), haproxy
+        assert [(failure.event, failure.endpoint) for failure in nginx.failures] == [("timeout", "127.0.0.1:9")]
+        assert [(failure.event, failure.server) for failure in haproxy.failures] == [("timeout", "one")]
+        assert [(server.pool, server.endpoint) for server in haproxy.servers] == [("app", "127.0.0.1:9")]
 
 
 def show(host: VisitedHost, visit: str, topic: str) -> HostCounts:

@@ -23,7 +23,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.engine.show.topics import TOPIC_PROBES, TOPICS
 from bot.probes._listings import sysctls
 from tests.lab.playbooks import CATALOG
-from tests.safety.tenants import DATABASE_ADDRESS, NGINX_PORT
+from tests.safety.tenants import DATABASE_ADDRESS, HAPROXY_PORT, NGINX_PORT
 
 NONCE = "0123456789abcdef0123456789abcdef"
 WINDOW = 1.0
@@ -36,6 +36,10 @@ RUN = "run"
 CONTAINER_PATH = "path from the container"
 HOST_PATH = "path from the host"
 CONTAINER_TOPICS = "show in the container"
+PROXY_FLOWS = {
+    "behind nginx": Flow("127.0.0.1", NGINX_PORT, source="127.0.0.1"),
+    "behind haproxy": Flow("127.0.0.1", HAPROXY_PORT, source="127.0.0.1"),
+}
 NAMESPACE_TOPICS = [topic for topic in TOPICS.values() if topic.has_namespaces and topic.name not in COLUMNS]
 
 
@@ -84,6 +88,10 @@ def plan_visits() -> Mapping[str, Sequence[Probe[Any]]]:
             Flow(DATABASE_ADDRESS, 5432, name="db", attempts=1, together=1), flow_pid="CONTAINER_PID"
         ),
         HOST_PATH: path_probes(Flow("127.0.0.1", NGINX_PORT)),
+        **{
+            name: with_dependencies(["flow_proxy"], {**CATALOG, "flow_proxy": bind_flow(CATALOG["flow_proxy"], flow)})
+            for name, flow in PROXY_FLOWS.items()
+        },
         CONTAINER_TOPICS: [with_parameters(topic.probe, show_netns="CONTAINER_NETNS") for topic in NAMESPACE_TOPICS],
     }
 

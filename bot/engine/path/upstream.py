@@ -9,13 +9,13 @@ from bot.core.hosts.url import Url
 from bot.core.path.answer import HopState, PathReport, PathStatus, Side, format_hop
 from bot.core.path.observed import find_proven_cause
 from bot.core.path.question import PathQuestion, Protocol, parse_question
-from bot.core.path.timing import format_milliseconds
 from bot.core.report.report import ManualStep
 from bot.engine.path.hops import InspectedHop
 from bot.engine.path.inspector import HopInspector
 from bot.engine.path.response_verdict import HTTP_ERROR, RequestProblem
 from bot.engine.path.variants import read_variant
-from bot.probes.flow_proxy import FlowProxyFacts, UpstreamEvent, UpstreamServer, with_path
+from bot.probes._shared.upstream import UpstreamEvent, describe_event
+from bot.probes.flow_proxy import FlowProxyFacts, UpstreamServer, with_path
 from bot.probes.flow_request import Request
 
 TraceBackend = Callable[[PathQuestion], Awaitable[PathReport]]
@@ -32,21 +32,6 @@ _CONNECT_EVENTS = (
     UpstreamEvent.CONNECT_TIMEOUT,
     UpstreamEvent.NO_SERVER,
 )
-_EVENT_TEXTS = {
-    UpstreamEvent.REFUSED: "its backend {backend} refused the connection",
-    UpstreamEvent.UNCONNECTED: "it could not connect to its backend {backend}",
-    UpstreamEvent.CONNECT_TIMEOUT: "it timed out connecting to its backend {backend}",
-    UpstreamEvent.NO_SERVER: "every server is marked down in its backend {backend}",
-    UpstreamEvent.TIMEOUT: "it timed out after {elapsed} waiting for its backend {backend} to respond",
-    UpstreamEvent.QUEUE_TIMEOUT: "the request timed out in the queue of its backend {backend}, which is at maxconn",
-    UpstreamEvent.RESET: "its backend {backend} reset the connection before responding",
-    UpstreamEvent.CLOSED: "its backend {backend} closed the connection before responding",
-    UpstreamEvent.ABORTED: "its backend {backend} reset or closed the connection before responding",
-    UpstreamEvent.TLS: "TLS to its backend {backend} failed",
-    UpstreamEvent.LARGE_HEADER: "the response headers of its backend {backend} do not fit into its buffer",
-    UpstreamEvent.INVALID: "it rejected the response of its backend {backend} as invalid",
-    UpstreamEvent.PASSED_ON: "its backend {backend} sent that status",
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,8 +71,7 @@ async def follow_upstream(
     is_broken = trace is not None and trace.status is PathStatus.BROKEN and not trace.attempts.answered
     backend = _describe_backend(upstream, inspector.hosts)
     if upstream.event:
-        elapsed = format_milliseconds(request.first_byte or 0)
-        reason = ", because " + _EVENT_TEXTS[upstream.event].format(backend=backend, elapsed=elapsed)
+        reason = ", because " + describe_event(upstream.event, backend, request.first_byte or 0)
     elif is_broken:
         reason = f", and cannot reach its backend {backend}"
     else:

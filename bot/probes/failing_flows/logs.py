@@ -8,10 +8,25 @@ from bot.core.text import sanitize_text
 from bot.core.visit.quotes import MAX_LOG_NAME_LENGTH
 from bot.core.visit.unprivileged import split_not_read
 from bot.probes._shared.logs import are_logs_denied
+from bot.probes._shared.upstream import describe_event, find_haproxy_event
 from bot.probes.failing_flows.facts import LoggedLimit
 
 IDLE_REASON = "the logs were not searched, because the host is idle"
 _MESSAGE = re.compile(r"(?:earlier ([0-9]{1,6}) )?(logged|erring|gateway) (\S+) ([0-9]{1,6}) (.*)")
+_HAPROXY_ERROR = re.compile(r"(HTTP 50[24]) (\S\S) ([0-9]{1,9}) (\S+) (\S+)")
+
+
+def _explain_gateway_error(message: str) -> str:
+    """nginx has an error log for the reason. HAProxy has only the termination state in its access log."""
+    match = _HAPROXY_ERROR.fullmatch(message)
+    if match is None:
+        return message
+    status, state, milliseconds, pool, server = match.groups()
+    event = find_haproxy_event(state, server)
+    if event is None:
+        return status
+    backend = pool if server == "-" else f"{pool}/{server}"
+    return f"{status} from HAProxy, because {describe_event(event, backend, int(milliseconds))}"
 
 
 def split_logs(output: str) -> tuple[list[str], Mapping[str, Any]]:
@@ -28,7 +43,7 @@ def split_logs(output: str) -> tuple[list[str], Mapping[str, Any]]:
             entry = LoggedLimit(
                 log=sanitize_text(log, MAX_LOG_NAME_LENGTH),
                 count=int(count),
-                message=sanitize_text(message, 200),
+                message=sanitize_text(_explain_gateway_error(message) if kind == "gateway" else message, 200),
                 seconds_ago=None if age is None else float(age),
             )
             messages_by_kind = ongoing_messages if age is None else earlier_messages

@@ -24,6 +24,9 @@ pid {
   if (is_new && match($0, /(HTTP\/[0-9.]+"|[0-9]\/-?[0-9]+) 50[24] /)) {
     kind = "gateway"
     text = "HTTP " substr($0, RSTART + RLENGTH - 4, 3)
+    if (read_haproxy_failure($0, failure)) {
+      text = text " " failure["state"] " " failure["milliseconds"] " " failure["backend"] " " failure["server"]
+    }
   } else if (source ~ /access/ || !(kind = classify(tolower(line = redact(text))))) {
     next
   }

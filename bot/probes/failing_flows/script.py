@@ -10,6 +10,7 @@ from bot.probes._shared.flow import HEX_ADDRESS
 from bot.probes._shared.logs import LOG_FUNCTIONS, LOG_VALUES
 from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS
 from bot.probes._shared.text import REPORT_INACCESSIBLE, require_tools
+from bot.probes._shared.upstream import READ_HAPROXY_LOG
 from bot.probes.failing_flows.phrases import PHRASES, SERVICES
 
 GATHER = Gather(
@@ -42,6 +43,7 @@ def compose_describer(phrases: Iterable[str]) -> str:
 FIND_LIMITS = (
     compose_describer(PHRASES)
     + READ_LINES
+    + READ_HAPROXY_LOG
     + read_script(__name__, "match_limits.awk")
     + MATCH_AGE
     + read_script(__name__, "find_limits.awk")

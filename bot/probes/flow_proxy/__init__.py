@@ -5,7 +5,6 @@ Only fixed words, numbers, and the names and addresses of backends leave the hos
 
 import re
 from collections.abc import Iterator, Sequence
-from enum import StrEnum
 from typing import Any
 
 from bot.core.text import sanitize_text
@@ -19,27 +18,10 @@ from bot.probes._shared.logs import LOG_FUNCTIONS, LOG_VALUES
 from bot.probes._shared.server import Statement, define_config_reader, split_server_configs
 from bot.probes._shared.sockets import ADD_HOLDERS, REMOVE_NAMES
 from bot.probes._shared.text import require_tools
+from bot.probes._shared.upstream import READ_HAPROXY_LOG, UpstreamEvent, find_haproxy_event
 from bot.probes.failing_flows import script as log_scripts
 
 MAX_ROWS = 200
-
-
-class UpstreamEvent(StrEnum):
-    """Why a proxy got no usable response from its backend."""
-
-    REFUSED = "refused"
-    UNCONNECTED = "unconnected"
-    CONNECT_TIMEOUT = "connect-timeout"
-    NO_SERVER = "no-server"
-    TIMEOUT = "timeout"
-    QUEUE_TIMEOUT = "queue-timeout"
-    RESET = "reset"
-    CLOSED = "closed"
-    ABORTED = "aborted"
-    TLS = "tls"
-    LARGE_HEADER = "large-header"
-    INVALID = "invalid"
-    PASSED_ON = "passed-on"
 
 
 class UpstreamFailure(Facts):
@@ -91,6 +73,7 @@ _FIND_FAILURES = (
     LOG_VALUES
     + log_scripts.READ_LINES
     + log_scripts.MATCH_AGE
+    + READ_HAPROXY_LOG
     + read_script(__name__, "find_failures.awk", MAX_ROWS=MAX_ROWS)
 )
 SCRIPT = (
@@ -103,15 +86,6 @@ SCRIPT = (
     + read_script(__name__, "read.sh", FIND_FAILURES=_FIND_FAILURES, REMOVE_NAMES=REMOVE_NAMES)
 )
 
-_EVENT_BY_TERMINATION_STATE = {
-    "SC": UpstreamEvent.UNCONNECTED,
-    "sC": UpstreamEvent.CONNECT_TIMEOUT,
-    "sH": UpstreamEvent.TIMEOUT,
-    "sQ": UpstreamEvent.QUEUE_TIMEOUT,
-    "SH": UpstreamEvent.ABORTED,
-    "PH": UpstreamEvent.INVALID,
-    "--": UpstreamEvent.PASSED_ON,
-}
 _NAME = r"[\w.:-]{1,200}"
 _HEADING = re.compile(r"proxy (nginx|haproxy|other) ([0-9]{1,5})")
 _NGINX_ROW = re.compile(rf"nginx ([0-9]{{1,6}}) ({'|'.join(UpstreamEvent)}) (unix|-|[][0-9a-f:.]{{1,60}})")
@@ -156,11 +130,9 @@ def _parse_failure(row: str) -> UpstreamFailure | None:
         return UpstreamFailure(event=UpstreamEvent(event), endpoint=endpoint.strip("-"), seconds_ago=int(age))
     if match := _HAPROXY_ROW.fullmatch(row):
         port, state, pool, server = match.groups()
-        if state == "SC" and server == "-":
-            return UpstreamFailure(event=UpstreamEvent.NO_SERVER, client_port=int(port), pool=pool)
-        if state not in _EVENT_BY_TERMINATION_STATE:
+        event = find_haproxy_event(state, server)
+        if event is None:
             return None
-        event = _EVENT_BY_TERMINATION_STATE[state]
         return UpstreamFailure(event=event, client_port=int(port), pool=pool, server="" if server == "-" else server)
     raise ParseError(f"expected a failed request, got {row[:60]!r}")
 

@@ -36,18 +36,12 @@ function read_nginx(line,   at, event, request, backend) {
 }
 
 # Stores the row of a line in the format of HAProxy's `option httplog`.
-# Columns: client, date, frontend, backend/server, timers, status, bytes, two cookies, termination state.
-function read_haproxy(line,   column, port, name) {
-  if (!match(line, /[0-9a-f:.]+:[0-9]+ \[[0-9][0-9]\/[A-Z]/)) return
-  split(substr(line, RSTART), column, " ")
-  port = column[1]
+function read_haproxy(line,   field, port) {
+  if (!read_haproxy_failure(line, field)) return
+  port = field["client"]
   sub(/^::ffff:/, "", port)
   if (index(port, client ":") != 1 || !is_port(port = substr(port, length(client) + 2))) return
-  sub(/<NOSRV>$/, "-", column[4])
-  if (column[4] !~ /^[A-Za-z0-9_.:-]+\/[A-Za-z0-9_.:-]+$/ || length(column[4]) > 200) return
-  if (column[6] !~ /^5[0-9][0-9]$/ || column[10] !~ /^[A-Za-z-][A-Za-z-]/) return
-  split(column[4], name, "/")
-  REQUEST_ROW[++REQUESTS] = port " " substr(column[10], 1, 2) " " name[1] " " name[2]
+  REQUEST_ROW[++REQUESTS] = port " " field["state"] " " field["backend"] " " field["server"]
 }
 !match($0 " ", /[0-9][0-9]:[0-9][0-9]:[0-9][0-9][^:]/) { next }
 {
