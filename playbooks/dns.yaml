@@ -91,7 +91,7 @@ findings:
     let:
       responding: resolver.servers.filter(o, o.answered).size()
       queried: resolver.servers.filter(o, o.asked).size()
-      silent_upstreams: resolver.behind.filter(b, !b.answered).map(b, b.address)
+      silent_upstreams: resolver.behind.filter(b, b.sent && !b.answered).map(b, b.address)
     where: s.asked
     when: s.state == "cache"
     severity:
@@ -160,6 +160,8 @@ findings:
     scope:
       forwarder: b.address
     summary:
+      - when: "!b.sent"
+        text: "{b.address}, an upstream of the local DNS server, is unreachable: no query could be sent to it"
       - when: working_upstreams > 0 && working_upstreams == 1
         text: "{b.address}, an upstream of the local DNS server, is not responding ({working_upstreams} other is)"
       - when: working_upstreams > 0
@@ -204,7 +206,7 @@ findings:
       responding: resolver.servers.filter(o, o.answered).size()
       queried: resolver.servers.filter(o, o.asked).size()
     where: s.asked
-    when: s.state == "unreachable"
+    when: s.state in ["unreachable", "forbidden"]
     severity:
       critical: responding == 0
       else: warning
@@ -218,8 +220,14 @@ findings:
         text: DNS lookups may be slower
       - text: no impact yet; another DNS server is responding
     resolved: the DNS server is reachable again
-    cause: There is no route to DNS server {s.address}.
-    explanation: This host has no route to the server, or the next hop is not responding.
+    cause:
+      - when: s.state == "forbidden"
+        text: Queries to DNS server {s.address} are not leaving this host.
+      - text: There is no route to DNS server {s.address}.
+    explanation:
+      - when: s.state == "forbidden"
+        text: Sending each query failed, as it does when this host's firewall drops outgoing packets.
+      - text: This host has no route to the server, or the next hop is not responding.
     evidence:
       servers_that_answer: {value: responding, label: Responding, unit: servers}
       servers_asked: {value: queried, label: Queried, unit: servers}

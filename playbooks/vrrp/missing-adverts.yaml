@@ -185,10 +185,18 @@ findings:
       peers: >-
         others.filter(o, has(o.keepalived) && o.keepalived.instances.exists(j, j.vrid == i.vrid
         && j.networks.exists(n, n in i.networks))).map(o, o.host)
+      other_master_is_known: >-
+        keepalived.instances.exists(j, j.held.size() > 0)
+        || others.exists(o, has(o.keepalived) && o.keepalived.instances.exists(j, j.held.size() > 0))
+      may_hear_a_master: >-
+        i.peers.size() == 0 && !other_master_is_known && i.multicast_in != null && i.multicast_in >= 2
+        && double(i.multicast_in + 1) * i.advert_interval > keepalived.seconds
     where: i.addresses.size() > 0 && i.held.size() == 0 && i.passing.size() == 0 && i.pid > 0
     when: >-
       peers.size() == 0 ? not_applicable("this run included no other host of VRRP group " + string(i.vrid)) :
       !others.exists(o, o.keepalived.instances.exists(j, (j.held + j.passing).exists(a, a in i.addresses)))
+      && (peers.size() >= i.peers.size() || unknown("this run did not include every unicast peer of " + i.name))
+      && (!may_hear_a_master || unknown(i.name + " may be receiving adverts from a master that is not in this run"))
     whole: true
     severity: critical
     scope: {netns: i.netns, instance: i.name, vrid: i.vrid}
@@ -213,7 +221,7 @@ findings:
           Fix the failure on at least one router. The usual cause is an interface without carrier or a failing health
           check
     notes:
-      - "If the master was not included in the diagnosis, this finding is a false positive. Diagnose the whole group to be sure."
+      - "A master that was not included in the diagnosis can be missed if another VRRP group is active. Diagnose the whole group to be sure."
       - "There is no master during an election, which takes about three advert intervals. Run the diagnosis again to rule that out."
     sources:
       - RFC 3768 (VRRPv2), RFC 5798 (VRRPv3); keepalived.conf(5)

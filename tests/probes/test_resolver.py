@@ -36,7 +36,9 @@ while True:
 pytestmark = pytest.mark.needs("root")
 
 
-def run_probe(tmp_path: Path, conf: str, servers: str = "", path: str = os.environ["PATH"], **files: str) -> Any:
+def run_probe(
+    tmp_path: Path, conf: str, servers: str = "", path: str = os.environ["PATH"], setup: str = "", **files: str
+) -> Any:
     """The facts of a host with this resolv.conf, and these DNS servers as ADDRESS=MODE."""
     program = compose_program([PROBE], nonce=NONCE, window=0.2)
     (tmp_path / "server.py").write_text(SERVER)
@@ -44,7 +46,7 @@ def run_probe(tmp_path: Path, conf: str, servers: str = "", path: str = os.envir
         (tmp_path / f"file{number}").write_text(text)
         assert file_path in program
         program = program.replace(file_path, f"/run/file{number}.resolv.conf")
-    setup_script = "mount -t tmpfs none /run; ip link set lo up; ip address add 192.0.2.1/24 dev lo\n"
+    setup_script = "mount -t tmpfs none /run; ip link set lo up; ip address add 192.0.2.1/24 dev lo\n" + setup
     setup_script += "".join(f"cp {tmp_path}/file{n} /run/file{n}.resolv.conf\n" for n in range(1 + len(files)))
     for server in servers.split():
         address, mode = server.split("=")
@@ -112,6 +114,15 @@ def test_upstream_servers_of_a_stub_resolver_are_queried(place: str, tmp_path: P
     )
     assert [(item.address, item.answered) for item in facts.behind] == [("192.0.2.1", True), ("192.0.2.7", False)]
     assert facts.servers[0].state == "cache"
+
+
+@pytest.mark.needs("nft")
+def test_a_server_to_which_no_query_could_be_sent_is_not_silent(tmp_path: Path) -> None:
+    drop = "nft 'table ip filter { chain out { type filter hook output priority 0; ip daddr 127.0.0.53 drop; }; }'\n"
+    upstreams = {"/etc/dnsmasq.conf": "server=198.51.100.1\n"}
+    facts = run_probe(tmp_path, "nameserver 127.0.0.53\n", setup=drop, **upstreams)
+    assert [server.state for server in facts.servers] == ["forbidden"]
+    assert [(upstream.answered, upstream.sent) for upstream in facts.behind] == [(False, False)]
 
 
 CONFIGS_WITHOUT_NAMESERVER = {

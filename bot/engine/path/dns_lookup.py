@@ -10,6 +10,7 @@ from bot.core.path.question import PathQuestion, Protocol
 from bot.core.path.ranking import find_cause, get_traits, is_certain
 from bot.core.path.verdict import REACHED_OUTCOMES, FailedLookup
 from bot.core.report.traits import Layer, Rank
+from bot.core.visit.probe import Unknown
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.compare import MAX_ORIGINS
 from bot.engine.path.container_defects import EMBEDDED_DNS
@@ -104,8 +105,11 @@ class LookupTracer:
             return Lookup(
                 addresses, notes=[f"{namespace.name}: {describe_answer(answer, name)}" for answer in silent_answers]
             )
-        answer = pick_answer(dns) if dns else None
-        if dns is None or answer is None:
+        if dns is None:  # the route lookup waits for a name only briefly, so its failure proves nothing
+            reason = f"the lookup of {name} failed or took over 1 s, and the DNS servers could not be queried"
+            return Lookup(hops=[self.inspector.build_hop(replace(client, route=Unknown(reason)), NOT_REQUESTED)])
+        answer = pick_answer(dns)
+        if answer is None:
             return Lookup(hops=[self.inspector.build_hop(client, NOT_REQUESTED)])
         engines = self.search.engines.get(namespace.host, NO_ENGINE)
         container = find_container_in(engines, namespace)

@@ -12,6 +12,9 @@ MAX_HOSTS_BYTES = 4 * 1024 * 1024
 MAX_CONF_BYTES = 65_536
 
 
+OPEN_DNS_SOCKET = read_script(__name__, "names.open_socket.sh")
+"""A function for bash."""
+
 RESOLVE = UNPRIVILEGED + read_script(
     __name__,
     "names.resolve.sh",

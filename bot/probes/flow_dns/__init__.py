@@ -13,7 +13,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.probes._shared.flow import ENTER_FLOW, require_address
-from bot.probes._shared.names import RESOLVE
+from bot.probes._shared.names import OPEN_DNS_SOCKET, RESOLVE
 from bot.probes.resolver import LIST_UPSTREAMS, parse_resolv_conf
 
 WAIT_SECONDS = 2
@@ -59,7 +59,7 @@ SCRIPT = (
     ENTER_FLOW
     + RESOLVE
     + LIST_UPSTREAMS
-    + read_script(__name__, "look_up.sh", BASH_CLIENT=read_script(__name__, "query_with_bash.sh"))
+    + read_script(__name__, "look_up.sh", BASH_CLIENT=OPEN_DNS_SOCKET + read_script(__name__, "query_with_bash.sh"))
 )
 
 _ROW_KINDS = frozenset({"hosts", "resolver", "resolved", "upstream", "asked", "response", "server", "name"})
@@ -133,6 +133,8 @@ def _summarize(server: str, outcome: str, responses: Sequence[_Response], candid
                 server=server, outcome="answered", rcode="NOERROR", names=[candidate], addresses=ipv4_first
             )
     rcode_by_name = {name: rcode for name, rcode, _ in responses}
+    if rcode_by_name.get("", "NOERROR") != "NOERROR":  # a server may refuse without repeating the question
+        rcode_by_name = dict.fromkeys(candidates, rcode_by_name[""]) | rcode_by_name
     answered_names = [candidate for candidate in candidates if candidate in rcode_by_name]
     # A server that knows the search domain answers for it at once, also while it cannot reach its upstream server.
     if not answered_names or (outcome == "silent" and candidates[0] not in rcode_by_name):

@@ -21,7 +21,7 @@ send() {
   # bash would end the datagram at a line break, which is also the length byte of a label with ten characters
   printf "$packet\\0\\0\\$2\\0\\1" | { dd ibs=512 obs=512 >&5; } 2>&1
 }
-{ exec 5<>"/dev/udp/$server/53"; } 2>/dev/null || {
+open_socket "$server" || {
   echo "server $server unreachable"
   exit 0
 }

@@ -34,7 +34,7 @@ from bot.probes.keepalived.reading import (
     parse_scheduling_policy,
 )
 from bot.probes.keepalived.script import GATHER, SCRIPT
-from bot.probes.netns import label_container, label_namespaces
+from bot.probes.netns import NetnsFacts, label_container, label_namespaces
 
 K = TypeVar("K", int, str)
 NO_ADDRESSES = NamespaceAddresses()
@@ -155,6 +155,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFa
         raise NoEvidence("a process has a VRRP socket, but none is named keepalived")
     parent_by_pid = {pid: parse_number(fields[1]) for pid, (_, fields) in first_reading.stats.items()}
     daemon_pids = [pid for pid in first_reading.stats if parent_by_pid[pid] not in first_reading.stats]
+    netns_facts = other_facts.get("netns")
+    if not daemon_pids and isinstance(netns_facts, NetnsFacts) and netns_facts.hidden:
+        raise NoEvidence(f"keepalived may be running: {netns_facts.hidden[0]}")
     unread_reason_by_pid = {pid: reason for pid in daemon_pids if (reason := _explain_unread(pid, first_reading))}
     daemon_pids = [pid for pid in daemon_pids if pid not in unread_reason_by_pid]
     if unread_reason_by_pid and not daemon_pids:

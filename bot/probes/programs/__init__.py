@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from pydantic import computed_field
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import Cost, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.probe import Cost, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Unknown
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._shared.cgroup import parse_cgroup
@@ -123,6 +123,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ProgramsFact
         programs[key] = _join_programs(programs[key], program) if key in programs else program
     skipped_count = parse_number(count_line.removeprefix("programs ")) - len(rows)
     unseen = list(netns_facts.hidden) if isinstance(netns_facts, NetnsFacts) else []
+    units = other_facts.get("units")
+    if isinstance(units, Unknown) and units.applies and not any(program.unit for program in programs.values()):
+        unseen.append(f"the services are not known: {units.reason}")
     if skipped_count > 0:
         unseen.append(f"{skipped_count} programs were skipped, because the limit is {MAX_LISTED}")
     return ProgramsFacts(

@@ -19,6 +19,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
+from bot.probes._shared.names import OPEN_DNS_SOCKET
 from bot.probes._shared.text import parse_number
 
 
@@ -33,7 +34,7 @@ class NameServer(Facts):
     """Whether it responded to the query for an uncached name, with any response code."""
     state: str
     """Result: "answered", "silent" (no response in 3 s), "cache" (only answers for cached or local names), "refused"
-    (port closed) or "unreachable" (no route); empty if it was not queried."""
+    (port closed), "unreachable" (no route) or "forbidden" (no query could be sent); empty if it was not queried."""
     milliseconds: int | None
     """Response time including retries, with a resolution of 10 ms; null without a response."""
     tries: int
@@ -51,6 +52,8 @@ class Forwarder(Facts):
     """Address, from the local server's configuration."""
     answered: bool
     """Whether it responded within 3 seconds."""
+    sent: bool = True
+    """Whether a query left this host. If not, there is no route to it, or the firewall blocks the queries."""
 
 
 class ResolverFacts(Facts):
@@ -94,13 +97,17 @@ LIST_UPSTREAMS = read_script(
 SCRIPT = (
     UNPRIVILEGED
     + LIST_UPSTREAMS
-    + read_script(__name__, "query_servers.sh", BASH_CLIENT=read_script(__name__, "query_with_bash.sh"))
+    + read_script(
+        __name__, "query_servers.sh", BASH_CLIENT=OPEN_DNS_SOCKET + read_script(__name__, "query_with_bash.sh")
+    )
 )
 
 _SERVER = re.compile(r"[0-9A-Fa-f:.]{2,50}(?:%[A-Za-z0-9_.-]{1,32})?")
-_QUERY_LINE = re.compile(r"asked (\S{2,90}) (silent|refused|unreachable|answered (\d{1,6}) ([1-3]) ([0-9a-f]{2}|-))")
+_QUERY_LINE = re.compile(
+    r"asked (\S{2,90}) (silent|refused|unreachable|forbidden|answered (\d{1,6}) ([1-3]) ([0-9a-f]{2}|-))"
+)
 _EXTRA_QUERY_LINE = re.compile(r"(cached|own) (\S{2,90}) ([0-9a-f]{2})")
-_UPSTREAM_LINE = re.compile(r"behind (\S{2,90}) (answered|silent)")
+_UPSTREAM_LINE = re.compile(r"behind (\S{2,90}) (answered|silent|unreachable)")
 _RCODE_MASK = 0x0F
 _RESOLVED_RCODES = (0, 3)
 _MAX_WORDS = 32
@@ -120,7 +127,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ResolverFac
         raise NoEvidence("cannot query the DNS servers: the host needs nslookup, or bash with od and timeout")
     results: dict[str, re.Match[str]] = {}
     rcode_by_query: dict[tuple[str, str], int] = {}
-    answered_by_upstream: dict[str, bool] = {}
+    outcome_by_upstream: dict[str, str] = {}
     for line in filter(None, lines):
         if query_match := _QUERY_LINE.fullmatch(line):
             results[query_match[1]] = query_match
@@ -129,7 +136,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ResolverFac
             rcode_by_query[query_kind, address] = int(flags_hex, 16) & _RCODE_MASK
         elif query_match := _UPSTREAM_LINE.fullmatch(line):
             address, outcome = query_match.groups()
-            answered_by_upstream[sanitize_text(address, 60)] = outcome == "answered"
+            outcome_by_upstream[sanitize_text(address, 60)] = outcome
         else:
             raise ParseError(f"expected the result of each query, got {answers[:60]!r}")
     lists_no_server = not addresses and bool(results)
@@ -138,7 +145,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ResolverFac
     if len(results) < min(3, len(valid_addresses)):
         raise ParseError(f"expected a result for each queried server, got {len(results)} for {len(addresses)} servers")
     forwarders = [
-        Forwarder(address=address, answered=answered) for address, answered in sorted(answered_by_upstream.items())
+        Forwarder(address=address, answered=outcome == "answered", sent=outcome != "unreachable")
+        for address, outcome in sorted(outcome_by_upstream.items())
     ]
     return ResolverFacts(
         configured=True,

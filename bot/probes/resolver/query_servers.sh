@@ -66,6 +66,7 @@ elif command -v nslookup >/dev/null; then
       read -r up rest </proc/uptime
       elapsed=$(((${up%.*} * 100 + 1${up#*.} - 100 - began) * 10))
       case $server,$code,$response in
+        behind=*,,*nreachable*) echo "behind ${server#*=} unreachable" ;;
         behind=*,,*) echo "behind ${server#*=} silent" ;;
         behind=*) echo "behind ${server#*=} answered" ;;
         *,,*[Rr]efused*) echo "asked $server refused" ;;

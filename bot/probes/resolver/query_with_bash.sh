@@ -40,16 +40,17 @@ measure_again() {
 # Queries an uncached name, and prints "asked SERVER OUTCOME".
 query_server() {
   server=$1
-  { exec 5<>"/dev/udp/$server/53"; } 2>/dev/null || {
+  open_socket "$server" || {
     echo "asked $server unreachable"
     return
   }
   build_query "$random_label.example.com" 1
   read_time
   began=$now
-  result=silent
+  result=forbidden # until a query has left this host
   for try in 1 2 3; do
-    printf "$packet" >&5
+    printf "$packet" >&5 || continue
+    result=silent
     response=$(read_header)
     read_time
     case $response in
@@ -106,10 +107,11 @@ query_name() {
 # Prints "behind SERVER OUTCOME". The shell reads the reply itself, which saves a process.
 query_upstream() {
   server=$1
-  result=silent
+  result=unreachable # until a query has left this host
   build_query "$random_label.example.com" 1
-  { exec 5<>"/dev/udp/$server/53"; } 2>/dev/null && for try in 1 2 3; do
-    printf "$packet" >&5
+  open_socket "$server" && for try in 1 2 3; do
+    printf "$packet" >&5 || continue
+    result=silent
     read -r -t 1 -n 1 -u 5 response && {
       result=answered
       break

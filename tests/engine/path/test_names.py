@@ -4,6 +4,7 @@ import asyncio
 
 import pytest
 
+from bot.engine.path.inspector import HopInspector
 from tests.engine.path.network import Network, network
 from tests.engine.path.scenarios import get_host_and_cause
 
@@ -115,3 +116,16 @@ async def test_the_names_other_address_is_tried_if_the_first_fails_for_an_unknow
         net.run("client", "echo '10.66.0.77 db.example\n10.66.3.2 db.example' >/etc/hosts")
         report = await net.trace("db.example:8080")
     assert get_host_and_cause(report) == ("client", "path-other-address-works"), report.summary
+
+
+async def test_a_slow_lookup_is_unknown_if_the_dns_servers_cannot_be_queried(monkeypatch: pytest.MonkeyPatch) -> None:
+    async def look_up_nothing(*_arguments: object, **_options: object) -> None:
+        """As when the probe is refused or fails."""
+
+    monkeypatch.setattr(HopInspector, "look_up_name", look_up_nothing)
+    async with network() as net:
+        await start_dns_server(net, "router", RECORD.format("10.66.3.2"))
+        net.run("server", "iptables-legacy -A INPUT -p udp --dport 53 -j DROP")
+        use_resolver(net, "client", "nameserver 10.66.3.2", "nameserver 10.66.1.1")
+        report = await net.trace(DATABASE)
+    assert (report.status, report.cause) == ("unknown", None), report.summary
