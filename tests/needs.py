@@ -63,10 +63,21 @@ def explain_missing_namespaces() -> str | None:
     return f"needs root, namespaces and iproute2: {result.stderr.strip()}" if result.returncode else None
 
 
+def explain_missing_tunnel(command: str) -> str | None:
+    result = subprocess.run(["unshare", "--net", "ip", *command.split()], capture_output=True, text=True, check=False)
+    return f"needs a kernel that supports `ip {command}`: {result.stderr.strip()}" if result.returncode else None
+
+
+TUNNELS = {
+    "ipip": "link add name test type ipip remote 10.0.0.2",
+    "gre": "link add name test type gre remote 10.0.0.2",
+    "esp": "xfrm state add src 10.0.0.1 dst 10.0.0.2 proto esp spi 1 enc cbc(aes) 0x" + "01" * 16,
+}
 CHECKS: Mapping[str, Callable[[], str | None]] = {
     "root": lambda: None if os.geteuid() == 0 else "needs root",
     "namespaces": explain_missing_namespaces,
     "tun": lambda: None if Path("/dev/net/tun").exists() else "needs /dev/net/tun",
+    **{f"kernel:{name}": functools.partial(explain_missing_tunnel, command) for name, command in TUNNELS.items()},
     "browser": explain_missing_browser,
     "postgresql": lambda: None if find_postgresql() else "needs PostgreSQL",
     "fleet": fleet_unavailable_reason,

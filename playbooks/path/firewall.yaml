@@ -61,6 +61,10 @@ findings:
         text: >-
           probably {d.action}s the connection with a {limits[0].description} in its {d.firewall}: {d.rule} in {d.table}
           {d.chain}
+      - when: proven && flow_route.tunnel != "" && flow_route.port == 0
+        text: >-
+          {d.action}s the packets of the {flow_route.tunnel} (IP protocol {flow_route.protocol}) in its {d.firewall}:
+          {d.rule} in {d.table} {d.chain}
       - when: proven && flow_route.tunnel != ""
         text: >-
           {d.action}s the packets of the {flow_route.tunnel} (UDP port {flow_route.port}) in its {d.firewall}: {d.rule}
@@ -117,6 +121,8 @@ findings:
       - when: proven && d.owner == "keepalived"
         text: Remove vrrp_strict and no_accept from keepalived.conf, then restart keepalived
         run: grep -rnE 'vrrp_strict|no_accept' /etc/keepalived
+      - when: flow_route.tunnel != "" && flow_route.port == 0
+        text: Allow IP protocol {flow_route.protocol} between the two ends of the tunnel, in both directions
       - when: syntax == "ufw" && d.direction != "through"
         text: Allow the connection
         run: >-

@@ -23,7 +23,7 @@ _PLAIN_MODULES = {
     "", "tcp", "udp", "multiport", "iprange", "addrtype", "pkttype", "conntrack", "state", "mark", "connmark", "set",
     "icmp6",
 }  # fmt: skip
-_EXTENSION_HEADER_MODULES = {"rt", "frag", "ah", "esp", "hbh", "dst", "mh"}
+_EXTENSION_HEADER_MODULES = {"rt", "frag", "ah", "hbh", "dst", "mh"}
 _PASSIVE_TARGETS = {
     "", "LOG", "NFLOG", "ULOG", "TRACE", "AUDIT", "CHECKSUM", "TOS", "DSCP", "TTL", "HL", "CLASSIFY", "SET",
     "SECMARK", "CONNSECMARK", "TEE", "CT",
@@ -142,6 +142,8 @@ def _parse_module(module: str, options: Mapping[str, str], sets: Mapping[str, Ip
         elif module == "rpfilter":
             key = "fib saddr oif" if "--loose" in options else "fib saddr iif oif"
             yield Match((key,), (("missing",),), "--invert" not in options)
+        elif module == "esp":
+            yield Match(("esp spi",), None)
         elif module in _EXTENSION_HEADER_MODULES and not any(option.startswith("!") for option in options):
             yield Match((), ())
         elif not only_records:

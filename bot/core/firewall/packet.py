@@ -10,8 +10,11 @@ Address = IPv4Address | IPv6Address
 EPHEMERAL_PORTS = range(32768, 61000)
 """The ports that a Linux client picks from by default."""
 
-_PROTOCOLS = {"tcp", "udp", "udplite", "sctp", "dccp", "icmp", "icmpv6", "igmp", "ah", "esp"}
-_ALIASES = {"6": "tcp", "17": "udp", "58": "icmpv6", "ipv6-icmp": "icmpv6", "unicast": "host"}
+_PROTOCOLS = {"tcp", "udp", "udplite", "sctp", "dccp", "icmp", "icmpv6", "igmp", "ah", "esp", "gre"}
+_ALIASES = {
+    "6": "tcp", "17": "udp", "58": "icmpv6", "ipv6-icmp": "icmpv6", "unicast": "host",
+    "4": "ipencap", "ipv4": "ipencap", "41": "ipv6", "47": "gre", "50": "esp",
+}  # fmt: skip
 _NOT_NEIGHBOR_DISCOVERY = frozenset({
     "destination-unreachable", "packet-too-big", "time-exceeded", "parameter-problem", "echo-request", "echo-reply",
     "1", "2", "3", "4", "128", "129",
@@ -50,6 +53,11 @@ class Packet:
     snat: str = ""
     reply: bool = False
     original: "Packet | None" = None
+
+
+def name_protocol(number: int) -> str:
+    """The value of `Packet.protocol` for an IP protocol."""
+    return _ALIASES.get(str(number), str(number))
 
 
 def evaluate(match: Match, packet: Packet, routes: Mapping[Address, Route]) -> bool | None:

@@ -11,6 +11,7 @@ from bot.core.visit.program import with_parameters
 
 MAX_KNOWN_ADDRESSES = 256
 """A Kubernetes node can have the addresses of thousands of Services, which would not fit into a request to the gate."""
+_FIELDS_FOR_PARSERS = ("has_unknown_source", "ip_protocol")
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +29,7 @@ class Flow:
     `local` is the source address on the client, if the connection already has one.
 
     With `has_unknown_source`, NAT outside the inventory has replaced the source, and `source` is only good for routing.
+    `ip_protocol` is the number of a protocol without ports, such as GRE. Hosts are asked about `protocol` instead.
     """
 
     to: str
@@ -44,6 +46,7 @@ class Flow:
     large: int = 0
     local: str = ""
     has_unknown_source: bool = False
+    ip_protocol: int = 0
 
 
 def join_known_addresses(addresses: Iterable[str], resolved: str) -> str:
@@ -56,5 +59,5 @@ def bind_flow(probe: Probe[Any], flow: Flow) -> Probe[Any]:
     """The probe with this connection in the shell variables `$flow_to`, `$flow_port`, …"""
     if not re.fullmatch(NAME, flow.card):  # a container names its own interfaces; the probe can find this one itself
         flow = replace(flow, card="")
-    parameters = {f"flow_{name}": value for name, value in asdict(flow).items() if name != "has_unknown_source"}
+    parameters = {f"flow_{name}": value for name, value in asdict(flow).items() if name not in _FIELDS_FOR_PARSERS}
     return with_parameters(probe, **parameters)

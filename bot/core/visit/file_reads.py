@@ -38,7 +38,8 @@ It can call:
 from bot.core.visit.records import READ_RECORDS
 from bot.core.visit.scripts import read_script
 
-AWK_LIBRARY = READ_RECORDS + read_script(__name__, "gather_library.awk")
+DEFAULT_ROUTES = read_script(__name__, "default_routes.awk")
+AWK_LIBRARY = READ_RECORDS + DEFAULT_ROUTES + read_script(__name__, "gather_library.awk")
 
 EXPAND_FILES_SCRIPT = read_script(__name__, "expand_files.sh")
 DESCRIPTOR_COUNTS_SCRIPT = "sizes"

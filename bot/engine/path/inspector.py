@@ -34,7 +34,7 @@ from bot.probes.flow_arp import FlowArpFacts
 from bot.probes.flow_attempts import BURST_SIZE, FlowAttemptsFacts
 from bot.probes.flow_config import FlowConfigFacts
 from bot.probes.flow_dns import FlowDnsFacts
-from bot.probes.flow_filter import FlowFilterFacts, subtract_counters, with_unknown_source
+from bot.probes.flow_filter import FlowFilterFacts, evaluate_for, subtract_counters
 from bot.probes.flow_route import FlowRouteFacts
 from bot.probes.flow_routing import FlowRoutingFacts
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance
@@ -301,8 +301,8 @@ class HopInspector:
     ) -> VisitResult:
         probes = self.observer.probes
         flow_probes = {name: bind_flow(probes[name], flow) for name in probe_names if name.startswith("flow_")}
-        if flow.has_unknown_source and "flow_filter" in flow_probes:
-            flow_probes["flow_filter"] = with_unknown_source(flow_probes["flow_filter"])
+        if (flow.has_unknown_source or flow.ip_protocol) and "flow_filter" in flow_probes:
+            flow_probes["flow_filter"] = evaluate_for(flow_probes["flow_filter"], flow)
         observer = replace(self.observer, window=window, probes={**probes, **flow_probes})
         visit = await observer.visit(self.hosts[namespace.host], probe_names)
         if isinstance(visit, HostFailure):

@@ -219,7 +219,7 @@ def _list_routed_steps(steps: Sequence[RouteStep], backends: Sequence[str] = ())
         senders = [
             routed_step
             for routed_step in routed_steps
-            if step.flow.via and routed_step.facts.forth.next_hop == step.flow.via
+            if step.flow.via and routed_step.facts.forth.receiver == step.flow.via
         ]
         arrival = None
         if senders:

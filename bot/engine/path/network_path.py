@@ -172,8 +172,9 @@ async def _follow(
                 look_up_route, find_owner, steps, flow, route, cross_nat=cross_nat
             )
             return NetworkPath(remaining_path.steps, [*gaps, *remaining_path.gaps], remaining_path.endpoints)
-        next_hop = route.forth.next_hop
-        namespace, interface = await find_owner(next_hop, route.forth.mac, sender) or (None, "")
+        next_hop = route.forth.receiver
+        mac = route.forth.mac if next_hop == route.forth.next_hop else ""
+        namespace, interface = await find_owner(next_hop, mac, sender) or (None, "")
         visited = {step.namespace for step in steps}
         if namespace is None or namespace in visited:
             if namespace is None:

@@ -16,10 +16,11 @@ from pydantic import Field, computed_field
 
 from bot.core.firewall.decision import Decision, Verdict, decide, find_remaining_denials, parse_ruleset
 from bot.core.firewall.near_miss import NearMiss, find_near_miss
-from bot.core.firewall.packet import Address, Packet, Route
+from bot.core.firewall.packet import Address, Packet, Route, name_protocol
 from bot.core.firewall.questions import list_certain_denials
 from bot.core.firewall.rules import Rule, find_service
 from bot.core.firewall.walk import Outcome, PacketTraversal
+from bot.core.path.flow import Flow
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import (
     NULL_MEANS_ABSENT,
@@ -192,7 +193,7 @@ _Rule = TypeVar("_Rule", bound=FlowDenial)
 _LEGACY_DENIAL_LINE = re.compile(r"deny\t(-|\d{1,20})\t([^\t]+)\t([^\t]+)\t([^\t]+)\t[^\t]*\t(.+)")
 
 
-def parse(readings: Sequence[Reading], other_facts: JoinedFacts, *, knows_source: bool = True) -> FlowFilterFacts:  # noqa: ARG001
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts, *, flow: Flow | None = None) -> FlowFilterFacts:  # noqa: ARG001
     """Parse and evaluate the rules. Raises ParseError, or NotApplicable if no connection was given."""
     text = readings[-1].text.strip("\n")
     if text == "unasked":
@@ -218,8 +219,10 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts, *, knows_source
         packet = _parse_packet(lines[0], routes)
     except ValueError:
         raise ParseError(f"expected a connection and its routes, got {lines[0][:60]!r}") from None
-    if not knows_source:
+    if flow and flow.has_unknown_source:
         packet = replace(packet, source=None)
+    if flow and flow.ip_protocol:
+        packet = replace(packet, protocol=name_protocol(flow.ip_protocol), port=None, source_port=None)
     ruleset = parse_ruleset([line for line in lines[1:] if not line.startswith("route ")])
     traversal = PacketTraversal(ruleset, routes, routes_by_mark="marks" in lines)
     decision = decide(traversal, packet)
@@ -243,9 +246,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts, *, knows_source
     )
 
 
-def with_unknown_source(probe: Probe[Any]) -> Probe[Any]:
-    """The probe for a connection whose source address is unknown, so that a rule which tests it only may match."""
-    return replace(probe, parse=partial(parse, knows_source=False))
+def evaluate_for(probe: Probe[Any], flow: Flow) -> Probe[Any]:
+    """The probe with the fields of a flow that the host is not told."""
+    return replace(probe, parse=partial(parse, flow=flow))
 
 
 def _parse_packet(line: str, routes: dict[Address, Route]) -> Packet:

@@ -13,6 +13,7 @@ from pydantic import Field, computed_field
 from bot.core.path.kinds import DefectKind
 from bot.core.path.question import is_address
 from bot.core.text import sanitize_text
+from bot.core.visit.file_reads import DEFAULT_ROUTES
 from bot.core.visit.probe import (
     NULL_MEANS_ABSENT,
     Facts,
@@ -32,6 +33,8 @@ from bot.probes._shared.flow_labels import format_endpoint
 from bot.probes._shared.names import RESOLVE
 from bot.probes._shared.text import parse_number, require_tools
 from bot.probes.container_engine.facts import DockerLayout
+from bot.probes.flow_route.outer_packets import MAX_POLICIES, InnerPacket, OuterPackets, find_outer_packets
+from bot.probes.routes import parse_route_address
 
 
 class LinkPort(Facts):
@@ -65,7 +68,7 @@ class RouteAnswer(Facts):
     mtu: Bytes[int] = 0
     """MTU of that route or interface in bytes; 0 when unknown."""
     neighbour: str = ""
-    """State of the next hop's entry in the neighbour table, such as REACHABLE or FAILED; empty when there is none."""
+    """State of the next hop's entry in the neighbour table, such as REACHABLE; empty for none, or an old FAILED."""
     mac: str = ""
     """MAC address of the next hop; empty when unknown."""
     own_mac: str = ""
@@ -84,6 +87,13 @@ class RouteAnswer(Facts):
     """Whether the interface is up but has no carrier."""
     blackhole: str = ""
     """If the packet is refused: its destination or source address, if a blackhole route or rule matches that."""
+    outer: Annotated[OuterPackets | None, NULL_MEANS_ABSENT] = None
+    """The outer packets, if IPIP, GRE or IPsec encapsulates the request; null otherwise, and for replies."""
+
+    @property
+    def receiver(self) -> str:
+        """The address of the next host that sees the packet itself. Routers on the way to an IPsec peer do not."""
+        return self.outer.remote if self.outer and self.outer.by_policy else self.next_hop
 
     @property
     def refusal(self) -> str:
@@ -158,7 +168,7 @@ class FlowRouteFacts(DerivedFacts):
     port: int
     """Destination port; 0 if none was given."""
     protocol: str
-    """"tcp" or "udp"."""
+    """"tcp" or "udp", or for the outer packets of a tunnel the number of another IP protocol."""
     source: str
     """Source address of the connection; empty on the client."""
     card: str
@@ -233,12 +243,16 @@ SCRIPT = (
     + RESOLVE
     + FIND_DATAPLANE
     + read_script(__name__, "describe_link.sh")
-    + read_script(__name__, "look_up.sh", HEX_ADDRESS=HEX_ADDRESS)
+    + read_script(__name__, "list_ipsec.sh", MAX_POLICIES=MAX_POLICIES)
+    + read_script(__name__, "look_up.sh", HEX_ADDRESS=HEX_ADDRESS, DEFAULT_ROUTES=DEFAULT_ROUTES)
 )
 
 _FLOW_FIELD_COUNT = 5
 """Number of fields that describe the connection in the `asked` line. The sysctl values follow them."""
 _NEIGHBOR_STATES = ("REACHABLE", "STALE", "DELAY", "PROBE", "FAILED", "INCOMPLETE", "PERMANENT", "NOARP", "NONE")
+_NEIGHBOR_AGE = re.compile(r" used \d+/\d+/(\d{1,12})")
+"""Seconds since the entry was last updated."""
+_MAX_FAILURE_AGE_SECONDS = 120
 _UNRESOLVED = "the name does not resolve"
 _ROUTING_ERROR = re.compile(
     r"(Network|Host) (is )?unreachable|No route to host|Permission denied|Invalid argument|(Invalid c|C)ross-device .*"
@@ -257,6 +271,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
     routes: dict[str, dict[str, str]] = {}
     route_lines: dict[str, str] = {}
     namespace_lines: dict[str, str] = {}
+    ipsec_lines: dict[str, list[str]] = {"policy": [], "esp": []}
     flow_fields: list[str] = []
     name_fields: list[str] = []
     for line in text.replace("\nvirtual", "").splitlines():
@@ -266,7 +281,9 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
                 route_lines = routes.setdefault(word, {"answer": rest})
             case "link" | "neighbour" | "matched" | "remote" | "port" | "routed" | "blackhole":
                 route_lines[word] = rest
-            case "default" | "bridge_filter" | "gone" | "ignores_ra" | "dataplane":
+            case "policy" | "esp":
+                ipsec_lines[word].append(rest)
+            case "gateway" | "default" | "bridge_filter" | "gone" | "ignores_ra" | "dataplane":
                 namespace_lines[word] = rest
             case "asked":
                 flow_fields = rest.split()
@@ -289,9 +306,12 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
         answers.pop("back", None)
     if interface == "lo" and answers["forth"].outcome == "refused" and not answers["forth"].blackhole:
         raise NoEvidence(f"the route from {sanitize_text(source, 60)} could not be looked up")
-    default_route = dict(pairwise(namespace_lines.get("default", "").split()))
+    if (forth := answers["forth"]).outcome == "sent":
+        packet = InnerPacket(source.strip("-") or forth.source, to, protocol, parse_number(port), forth.next_hop)
+        outer = find_outer_packets(packet, routes["forth"].get("link", ""), ipsec_lines["policy"], ipsec_lines["esp"])
+        answers["forth"] = forth.model_copy(update={"outer": outer})
     dataplane, _, pid = namespace_lines.get("dataplane", "").partition(" ")
-    gateway = default_route.get("via", "")
+    gateway, gateway_interface = _parse_default_route(namespace_lines)
     return FlowRouteFacts(
         to=require_address(to) if addresses else sanitize_text(to, 60),
         port=parse_number(port),
@@ -309,13 +329,23 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
         servers=servers,
         virtual="virtual" in text.splitlines(),
         gateway=gateway if is_address(gateway) else "",
-        gateway_interface=sanitize_text(default_route.get("dev", ""), 40),
+        gateway_interface=sanitize_text(gateway_interface, 40),
         bridge_filter=sanitize_text(namespace_lines.get("bridge_filter", ""), 4),
         lost_address=require_address(namespace_lines["gone"]) if "gone" in namespace_lines else "",
         ignores_ra=sanitize_text(namespace_lines.get("ignores_ra", ""), 40),
         dataplane=sanitize_text(dataplane, 20),
         bypasses_firewall=pid == "0",
     )
+
+
+def _parse_default_route(lines: Mapping[str, str]) -> tuple[str, str]:
+    """Its gateway and interface. Scripts before 0.4 print it as `ip route` does."""
+    if "gateway" in lines:
+        hexadecimal, _, interface = lines["gateway"].partition(" ")
+        gateway = parse_route_address(hexadecimal)
+        return "" if gateway.is_unspecified else str(gateway), interface
+    attributes = dict(pairwise(lines.get("default", "").split()))
+    return attributes.get("via", ""), attributes.get("dev", "")
 
 
 def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
@@ -346,7 +376,7 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
         interface=sanitize_text(route_attributes.get("dev", ""), 40),
         source=require_address(route_attributes["src"]) if "src" in route_attributes else "",
         mtu=parse_number(mtu) if mtu.isdecimal() else 0,
-        neighbour=next((word for word in reversed(neighbor_words) if word in _NEIGHBOR_STATES), ""),
+        neighbour=_parse_neighbor_state(neighbor),
         mac=next((word for word in neighbor_words if _MAC.fullmatch(word)), ""),
         route=sanitize_text(" ".join(lines.get("matched", "").partition(" proto ")[0].split()), 120),
         own_mac=sanitize_text(attributes.get("link/ether", ""), 20),
@@ -356,6 +386,13 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
         port=_parse_link_port(lines.get("port", ""), lines.get("routed", "")),
         no_carrier=header is not None and "NO-CARRIER" in header["flags"].split(","),
     )
+
+
+def _parse_neighbor_state(entry: str) -> str:
+    """A small table keeps a FAILED entry forever, and an old one says nothing about the next hop today."""
+    state = next((word for word in reversed(entry.split()) if word in _NEIGHBOR_STATES), "")
+    age = _NEIGHBOR_AGE.search(entry)
+    return "" if state == "FAILED" and age and int(age[1]) > _MAX_FAILURE_AGE_SECONDS else state
 
 
 def _parse_link_port(link: str, routed_interface: str) -> LinkPort | None:

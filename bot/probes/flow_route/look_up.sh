@@ -55,7 +55,9 @@ print_route() {
   [ -n "$next" ] || return 0
   link=$(show_link "$device")
   print_line "link $link"
-  neighbor=$(in_namespace ip -o neigh show to "$next" dev "$device")
+  # BusyBox has no -s
+  neighbor=$(in_namespace ip -s -o neigh show to "$next" dev "$device" 2>/dev/null ||
+    in_namespace ip -o neigh show to "$next" dev "$device")
   print_line "neighbour $neighbor"
   print_line "matched $(in_namespace ip -o route get fibmatch "$@" 2>/dev/null)"
   describe_link 2>/dev/null
@@ -117,7 +119,12 @@ else
   esac
 fi
 case $flow_to in *:*) family=6 ;; *) family=4 ;; esac
-print_line "default $(in_namespace ip -o -"$family" route show default | head -n 1)"
+net=/proc/net
+[ "$flow_pid" = 0 ] || net=/proc/$flow_pid/net
+case $family in 4) table=$net/route ;; *) table=$net/ipv6_route ;; esac
+awk -v table="$table" "$DEFAULT_ROUTES"'
+  BEGIN { if (default_routes(table, interfaces, gateways)) print "gateway", gateways[1], interfaces[1] }'
+list_ipsec 2>/dev/null
 # an interface that receives router advertisements ignores them while it forwards, unless accept_ra is 2
 advertised='^Icmp6InRouterAdvertisements[[:space:]]+[1-9]'
 [ "$family" = 4 ] || in_namespace grep -rlE "$advertised" /proc/net/dev_snmp6 | while read -r file; do
@@ -139,7 +146,7 @@ print_line "asked $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_ca
   in_namespace cat "$@")
 print_line "$found"
 table=/proc/net/ip_vs
-[ "$flow_pid" = 0 ] || table=/proc/$flow_pid/net/ip_vs
+[ "$flow_pid" = 0 ] || table=$net/ip_vs
 [ ! -r "$table" ] || awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'
   BEGIN { wanted_service = toupper(protocol) " " hexadecimal(to) ":" sprintf("%04X", port) }
   $1 == "->" {

@@ -93,8 +93,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RoutesFacts:
             default_routes = default6[inode] if is_ipv6 else default4[inode]
             default_routes.append(_parse_route(words, is_ipv6=is_ipv6))
         elif not is_ipv6:
-            destination = _parse_address(words[1])
-            prefix_length = int(_parse_address(words[5])).bit_count()
+            destination = parse_route_address(words[1])
+            prefix_length = int(parse_route_address(words[5])).bit_count()
             reject_routes[inode].append(f"{destination}/{prefix_length}")
     if not interfaces:
         raise ParseError("no routing table")
@@ -112,7 +112,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RoutesFacts:
     )
 
 
-def _parse_address(word: str) -> IPv4Address | IPv6Address:
+def parse_route_address(word: str) -> IPv4Address | IPv6Address:
     """Parse a hexadecimal address. IPv4 is in the host's byte order, which is assumed to be little-endian."""
     if not re.fullmatch(r"[0-9a-fA-F]{8}|[0-9a-f]{32}", word):
         raise ParseError(f"expected an address in hexadecimal, got {word[:40]!r}")
@@ -127,7 +127,7 @@ def _parse_route(words: Sequence[str], *, is_ipv6: bool) -> Route:
         mtu = "0"  # /proc does not show it
     else:
         interface, _, gateway_hex, _, metric, _, mtu = words
-    gateway = _parse_address(gateway_hex)
+    gateway = parse_route_address(gateway_hex)
     return Route(
         interface=sanitize_text(interface, 32),
         gateway="" if gateway.is_unspecified else str(gateway),
