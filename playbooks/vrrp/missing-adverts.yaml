@@ -188,9 +188,9 @@ findings:
       other_master_is_known: >-
         keepalived.instances.exists(j, j.held.size() > 0)
         || others.exists(o, has(o.keepalived) && o.keepalived.instances.exists(j, j.held.size() > 0))
+      # A single multicast packet may be an IGMP query.
       may_hear_a_master: >-
         i.peers.size() == 0 && !other_master_is_known && i.multicast_in != null && i.multicast_in >= 2
-        && double(i.multicast_in + 1) * i.advert_interval > keepalived.seconds
     where: i.addresses.size() > 0 && i.held.size() == 0 && i.passing.size() == 0 && i.pid > 0
     when: >-
       peers.size() == 0 ? not_applicable("this run included no other host of VRRP group " + string(i.vrid)) :

@@ -759,6 +759,10 @@ vrrp-adverts-late:
       others: [{host: b, keepalived_log: {routers: [{vrid: 51, networks: [a], last_start: X}]}}]
       10.0: healthy
       10.01: critical
+vrrp-no-master:
+  given: {peers: [b], other_master_is_known: false, others: [], i: {pid: 7, addresses: [a], held: [], passing: [], peers: []}}
+  pairs:
+    - {i.multicast_in: X, 1: critical, 2: undecided}
 vrrp-sender-silent:
   given: {i: {pid: 7, held: [10.0.0.100], stopped: false, runs: 0, advert_interval: 2.0}}
   pairs:

@@ -19,6 +19,10 @@
   input: "nf_conntrack_udp_timeout:30\nipv4 2 udp 17 29 packets=<N>\nipv4 2 udp 17 5 [UNREPLIED]\nipv4 2 udp 17 9 [ASSURED]"
   output: expiring <N> 3 udp_timeout 30 15 1 1 0
 
+- {program: '!started++', input: "\tcomment \"<N>\nunread <N>\"", output: "comment \"<N> unread <N>\""}
+- {program: '"espinudp"', vars: {most: 9}, input: "src a dst b\\ reqid <N> encap type espinudp sport 1 dport 4500 addr c", output: esp b 4500}
+- {program: 'print "gateway", gateways', vars: {table: input}, input: "eth0 00000000 0100000A 0003 0 <N> 0 00000000", output: gateway 0100000A eth0}
+
 # Actions
 - {program: 'print "some"', input: "Recv-Q Send-Q\n<N> <N> a:1 b:2", output: some}
 - {program: '/sk:[^ ]*/', input: "Recv-Q\n<N> 0 a:1 b:2 ino:<N> sk:<N>", output: "a:1 b:2 sk:<N>"}
@@ -101,7 +105,7 @@
 - {program: 'function reduce(text,   head)', input: "listen 80 backlog=<N>;", output: "input:1:listen 80 backlog=<N>"}
 - {program: 'statement = $1 " " $2 " " $3', input: "  timeout server <N> # a\n  stats auth a:b", output: "input:1:timeout server <N>"}
 - {program: 'RSTART + 7, RLENGTH - 16', input: "0 <N> *:80 *:* owner:7 holders:9,7 ino:<N>", output: "7"}
-- program: function read_haproxy
+- program: function classify_nginx
   vars: {client: 10.0.0.1}
   input: |
     log journal
@@ -210,7 +214,7 @@
 - program: 'show("deny"'
   vars: {most: 9}
   input: "tool iptables\n*filter\n:INPUT DROP [<N>:1]\nagain\ntool iptables\n*filter\n:INPUT DROP [<N+5>:1]\nbetween 1 3"
-  output: "tool iptables\nseconds 2\ndeny 5 iptables filter INPUT input policy DROP\ntotal <N+5> iptables filter INPUT input policy DROP"
+  output: "tool iptables\nseconds 2\ndeny 5 iptables filter INPUT policy DROP\ntotal <N+5> iptables filter INPUT policy DROP"
 - {program: 'printf "%s ", $4', input: "<N>: eth0 inet a/24", output: a}
 - {program: 'print "stopped "', vars: {guests: <N> 0, most: 0}, input: "", output: ""}
 - {program: 'print "serves"', vars: {guests: <N> 0}, input: "", output: ""}

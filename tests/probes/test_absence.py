@@ -15,10 +15,9 @@ HIDDEN = "/proc hides the processes of other users (hidepid=2)"
 def test_keepalived_is_not_reported_as_stopped_if_processes_are_hidden() -> None:
     readings, other_facts = load_input("keepalived", "left-behind-with-includes")
     assert not keepalived.parse(readings, other_facts).running
-    netns = other_facts["netns"]
-    assert isinstance(netns, NetnsFacts)
+    netns = NetnsFacts.model_construct(namespaces={}, hidden=[HIDDEN])
     with pytest.raises(NoEvidence, match="keepalived may be running"):
-        keepalived.parse(readings, {**other_facts, "netns": netns.model_copy(update={"hidden": [HIDDEN]})})
+        keepalived.parse(readings, {**other_facts, "netns": netns})
 
 
 @pytest.mark.parametrize(("cgroup", "is_complete"), [("0::/system.slice/db.service", True), ("", False)])

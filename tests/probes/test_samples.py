@@ -175,7 +175,7 @@ def test_route_table_of_a_kubernetes_node_is_parsed() -> None:
     words = [[row[column] for column in (0, 1, 2, 3, 6, 7, 8)] for row in rows]
     (default,) = [routes._parse_route(row, is_ipv6=False) for row in words if row[1] == row[5] == "00000000"]
     assert (default.interface, default.gateway, default.metric) == ("ens3", "10.6.0.1", 100)
-    assert "10.1.7.0" in [str(routes._parse_address(row[1])) for row in words]
+    assert "10.1.7.0" in [str(routes.parse_route_address(row[1])) for row in words]
 
 
 RESOLV = {

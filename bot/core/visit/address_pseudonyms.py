@@ -222,7 +222,8 @@ _HEX_ADDRESS_PATTERNS = (
     ),
     (re.compile(r"^(?:group|source) \d"), re.compile(r"\b(?:[0-9A-F]{32}|[0-9A-F]{8})\b"), True),
     (re.compile(r"^via \S+ [0-9A-F]{8}\b"), re.compile(r"(?<= )[0-9A-F]{8}(?![\w:])"), True),
-    (re.compile(r"/net/(?:if_inet6|ipv6_route|igmp6):"), re.compile(r"\b[0-9a-f]{32}\b"), False),
+    (re.compile(r"^gateway [0-9A-F]{8} "), re.compile(r"(?<=^gateway )[0-9A-F]{8}"), True),
+    (re.compile(r"/net/(?:if_inet6|ipv6_route|igmp6):|^gateway "), re.compile(r"\b[0-9a-f]{32}\b"), False),
     (
         re.compile(r"/net/ip_vs:|^(?:conn|connect|lasts|stuck|balanced|server|service) "),
         re.compile(r"\b[0-9A-F]{8}(?=[: ][0-9A-F]{4}\b)"),

@@ -11,7 +11,7 @@ select_rules() {
 # Copies the declarations and jumps that lead to some chains, each after "caller ".
 # Arguments: the chains' names.
 select_callers() {
-  awk -v chains="$1" "$PRUNE_RULES" | awk -v most="$MAX_RULE_BYTES" '(size += length($0)) < most { print "caller " $0 }'
+  awk -v chains="$1" "$PRUNE_RULES" | sed 's/^/caller /' | head -n 2000
 }
 
 # Prints the addresses in the output of `ip -o address`, on one line.

@@ -87,7 +87,7 @@ compare_rules() {
 print_denials() {
   [ -n "$1" ] || return 0
   printf '%s\n' "$1"
-  chains=$(printf '%s\n' "$1" | awk -F '\t' 'NF > 6 && !seen[$5]++ && count++ < 1000 { printf "%s ", $5 }')
+  chains=$(printf '%s\n' "$1" | cut -s -f 5 | sort -u | head -n 1000 | tr '\n' ' ')
   [ -z "$chains" ] || printf '%s\n' "$2" | select_callers "$chains"
 }
 
