@@ -23,19 +23,17 @@ find_rule_kinds() {
 # A comment can contain line breaks. Lines that could pass for netdiag's own are put back on the line of their rule.
 # Arguments: command.
 run_lister() {
-  listing=$($within "$@" 2>/dev/null)
-  lister_status=$?
-  case $listing in
-    '') ;;
-    *'
-'[a-z=]*)
-      printf '%s\n' "$listing" | awk '
+  {
+    lister_status=$({
+      {
+        $within "$@" 2>/dev/null 8>&- 9>&-
+        echo $? >&8
+      } | awk '
         NF { printf "%s%s", !started++ ? "" : /^[a-z=]/ && !/^(table|create|add) / ? " " : "\n", $0 }
-        END { print "" }'
-      ;;
-    *) printf '%s\n' "$listing" ;;
-  esac
-  return "$lister_status"
+        END { if (started) print "" }' >&9 || echo 1 >&8
+    } 8>&1)
+  } 9>&1
+  [ "$lister_status" = 0 ]
 }
 
 # Prints "tool NAME" and a command's output, then "failed NAME" if it fails.
