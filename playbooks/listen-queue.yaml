@@ -201,7 +201,7 @@ findings:
       somaxconn: int(sysctl(q.netns, "net.core.somaxconn"))
     where: params.port == null || q.port == params.port
     # Backlogs below 16 are small by design, and a few clients nearly fill them.
-    when: q.send_q >= 16 && double(q.recv_q) >= 0.8 * double(q.send_q)
+    when: q.recv_q > 0 && q.send_q >= 16 && double(q.recv_q) >= 0.8 * double(q.send_q)
     confirm: 2 of 3
     severity: warning
     scope: {netns: q.netns, process: q.process, local: q.local, pid: q.pid}
@@ -244,6 +244,11 @@ findings:
     let:
       label: netns_label(id)
       dropped: rate(id, "ListenOverflows")
+      # Without ss, the length of a queue is known but not its limit.
+      lacks_ss: listen_queues.listeners.exists(q, q.send_q == null)
+      waiting: >-
+        listen_queues.listeners.filter(q, q.netns == id && q.send_q == null && q.peak > 0)
+        .map(q, q.owner.process_label + " on " + q.local + " (" + string(q.peak) + " waiting)").take(10)
     where: params.port == null
     # This also catches overflows between two samples.
     when: delta(id, "ListenOverflows") > 0
@@ -255,6 +260,8 @@ findings:
     cause:
       - when: id in netns.nameless
         text: An accept queue is overflowing, but the SSH user lacks permission to see which one.
+      - when: lacks_ss
+        text: An accept queue is overflowing, but netdiag cannot read the queue limits without ss.
       - text: An accept queue is overflowing, but no sample shows which one.
     explanation: >-
       A listener in this namespace is overflowing its accept queue. Either the bursts are shorter than the sampling
@@ -273,11 +280,15 @@ findings:
           listen_queues.listeners.filter(q, q.netns == id && q.drops != null && q.drops > 0)
           .map(q, q.process + " " + q.local).tally().take(10)
         label: Listeners with past drops
+      queues_without_limit: {value: waiting, label: Queues with waiting connections}
+      somaxconn: {value: 'int(sysctl(id, "net.core.somaxconn"))', label: net.core.somaxconn}
       namespace: {value: label, label: Network namespace}
     inspect:
       - {run: "nstat -asz TcpExtListenOverflows", netns: id}
       - {run: "ss -ltn", netns: id}
     manual_steps:
+      - when: lacks_ss
+        text: Install iproute2 (iproute on RHEL), and run the diagnosis again
       - text: Watch the queues. A queue is full when Recv-Q exceeds Send-Q
         run: watch -n 0.2 ss -ltnp
         netns: id
@@ -298,7 +309,7 @@ findings:
       target: min(65535, max(4096, 2 * somaxconn))
     where: params.port == null || q.port == params.port
     # The limit only matters if the queue gets close to it.
-    when: q.recv_q > q.send_q || (q.send_q >= 16 && double(q.recv_q) >= 0.8 * double(q.send_q))
+    when: q.recv_q > 0 && (q.recv_q > q.send_q || (q.send_q >= 16 && double(q.recv_q) >= 0.8 * double(q.send_q)))
     confirm: 2 of 3
     severity:
       warning: q.recv_q > q.send_q && delta(q.netns, "ListenOverflows") > 0

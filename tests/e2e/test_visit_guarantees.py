@@ -96,7 +96,9 @@ async def test_a_broken_tool_makes_only_what_needs_it_unknown(short_limits: None
     for host in ("node-1", *FAILURE_MODE_BY_HOST):
         report = reports[host]
         assert report.status in {Status.UNKNOWN, Status.WARNING, Status.CRITICAL}
-        unknown_probes = {item.probe: item.reason for item in report.coverage if item.state == "unknown"}
+        unknown_probes = {
+            item.probe: item.reason or item.unseen for item in report.coverage if item.state == "unknown" or item.unseen
+        }
         # socket_fds, for example, reads connections with ss if it is installed, and otherwise from /proc
         assert {"listen_queues"} <= set(unknown_probes) <= PROBES_USING_SS, (host, unknown_probes)
         assert all(unknown_probes.values()), "each with its reason"

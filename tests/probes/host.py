@@ -6,6 +6,7 @@ python host.py PROGRAM SHELL… runs PROGRAM with SHELL on that host, and reads 
 import ctypes
 import json
 import os
+import signal
 import socket
 import struct
 import subprocess
@@ -141,7 +142,7 @@ def leak_sockets(write_fd: int) -> None:
     waiting_clients = [socket.create_connection(slow_listener.getsockname()) for _ in range(QUEUED_CLIENTS)]
     leaker_info = {"pid": os.getpid(), "netns": os.stat("/proc/self/ns/net").st_ino, "port": server.getsockname()[1]}
     os.write(write_fd, json.dumps(leaker_info).encode())
-    time.sleep(120)
+    signal.pause()
     del waiting_clients
 
 
@@ -153,7 +154,7 @@ def hold_foreign_sockets(write_fd: int, other_pid: int) -> None:
         connections = [(dial(server.getsockname()), server.accept()[0]) for _ in range(FOREIGN_SOCKETS)]
         server.close()
     os.write(write_fd, str(os.getpid()).encode())
-    time.sleep(120)
+    signal.pause()
     del connections
 
 
@@ -164,7 +165,7 @@ def serve_healthy(write_fd: int, clients: int) -> None:
     server = socket.create_server(("127.0.0.1", 0))
     connections = [(dial(server.getsockname()), server.accept()[0]) for _ in range(clients)]
     os.write(write_fd, str(os.stat("/proc/self/ns/net").st_ino).encode())
-    time.sleep(120)
+    signal.pause()
     del connections
 
 
@@ -191,7 +192,7 @@ def hang_connections(write_fd: int) -> None:
     while read_counter("self", "TCPTimeouts") < HANGING_CONNECTIONS:
         time.sleep(0.01)
     os.write(write_fd, str(os.stat("/proc/self/ns/net").st_ino).encode())
-    time.sleep(120)
+    signal.pause()
     del idle
 
 

@@ -316,6 +316,13 @@
 - program: in_sockets
   input: "/proc/9999999/fd                socket:[<N>]\nsockets                         \ntcp ESTAB <N> <N+5> a:1 b:2 ino:<N> sk:1"
   output: "tcp ESTAB <N> <N+5> a:1 b:2 [9999999]"
+- {program: 'print "listen", $1', vars: {ss_family: 4}, input: "<N> <N+5> *:80 *:* ino:<N>", output: "listen LISTEN <N> <N+5> 0.0.0.0:80 *:*"}
+- {program: "RLENGTH - 1)\n  }\n}\n{ print }", input: "<N> <N+5> :::80 :::* ino:<N>", output: "<N> <N+5> *:80 :::* ino:<N>"}
+- program: function print_table(path,
+  vars: {net: .}
+  input: ""
+  proc_net: {tcp: "sl\n0: 0100007F:0050 00000000:0000 0A 00000000:00000009 c d 0 0 <N>"}
+  output: "9 ? 127.0.0.1:80 *:* ino:<N>"
 - program: in_listeners
   input: "/proc/7/fd                      socket:[<N>]\nlisteners                       \n<N> <N+5> a:1 b:2 ino:<N> sk:1"
   output: "listens <N> <N+5> a:1 <N> 7"

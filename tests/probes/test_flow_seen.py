@@ -17,7 +17,16 @@ from tests.shells import command_line_params
 
 pytestmark = pytest.mark.needs("root", "ss")
 
-OLD_SS = 'ss() { case $1 in -H*) return 1 ;; esac; command ss "$@"; }\n'
+OLD_SS = r"""
+cat >"$OLD_TOOLS/ss" <<'END'
+#!/bin/sh
+case $* in *-H* | *-O*) exit 255 ;; esac
+PATH=${PATH#*:} ss "$@" | sed 's/Process//; s/ \*:/ :::/g; s/ \[::\]:/ :::/g; s/ 0\.0\.0\.0:/ *:/g'
+END
+chmod -R 755 "$OLD_TOOLS"
+PATH=$OLD_TOOLS:$PATH
+"""
+"""Gives ss the options and wildcards of iproute2 4.11."""
 # Two TCP servers on one port with a waiting client, one UDP server, and others on the next port.
 SERVERS = r"""
 import json, socket, subprocess, sys
@@ -34,11 +43,11 @@ print(json.dumps([subprocess.run(words, stdout=subprocess.PIPE, text=True, check
 
 
 @pytest.mark.needs("busybox")
-def test_only_listeners_for_the_flow_are_found() -> None:
+def test_only_listeners_for_the_flow_are_found(public_path: Path) -> None:
     shells = [["sh"], ["busybox", "sh"]]
     variants = [(protocol, ss, shell) for protocol in ("tcp", "udp") for ss in ("", OLD_SS) for shell in shells]
     scripts = [
-        [*shell, "-c", ss + bind_flow(PROBE, Flow(to="127.0.0.1", port=7001, protocol=protocol)).script]
+        [*shell, "-c", f"OLD_TOOLS={public_path}\n{ss}" + bind_flow(PROBE, Flow("127.0.0.1", 7001, protocol)).script]
         for protocol, ss, shell in variants
     ]
     command = ["unshare", "-n", sys.executable, "-c", SERVERS]

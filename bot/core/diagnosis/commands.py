@@ -1,5 +1,6 @@
 """Renders the manual steps and read-only commands that a finding shows to a person."""
 
+import re
 from collections.abc import Iterable
 
 from bot.core.cel.functions import HOST_NETNS
@@ -8,21 +9,33 @@ from bot.core.playbook.playbook import InspectRule, ManualStepRule
 from bot.core.report.report import ManualStep
 from bot.core.visit.probe import Unknown
 
+_PROGRAM = re.compile(r"(?:^|[|;&]) *(?:nsenter -t \d+ -n )?(?:(?:watch -n|timeout) \S+ )?([\w-]+)")
+"""The program of each command in a command line."""
+
 
 def render_manual_steps(rules: Iterable[ManualStepRule], variables: VariableValues) -> tuple[ManualStep, ...]:
-    """The steps that apply, and whose text is known."""
+    """The steps that apply, and whose text is known. A step says so if it needs a tool that the host lacks."""
     steps = []
     for rule in rules:
         text = rule.message.value(variables) if _applies(rule, variables) else ""
         if text and not isinstance(text, Unknown):
             command = _render_command(rule, variables)
-            steps.append(ManualStep(say=rule.message.render(variables), on=rule.on.render(variables), run=command))
+            step = ManualStep(say=rule.message.render(variables), on=rule.on.render(variables), run=command)
+            # netdiag knows only the tools of the host that it has read.
+            if not step.on and (tool := _find_missing_tool(command, variables)):
+                step = ManualStep(say=f"{step.say} (needs {tool}, which this host lacks)", on="", run="")
+            steps.append(step)
     return tuple(steps)
 
 
 def render_inspect_commands(rules: Iterable[InspectRule], variables: VariableValues) -> tuple[str, ...]:
     commands = (_render_command(rule, variables) for rule in rules if _applies(rule, variables))
-    return tuple(filter(None, commands))
+    return tuple(command for command in commands if command and not _find_missing_tool(command, variables))
+
+
+def _find_missing_tool(command: str, variables: VariableValues) -> str | None:
+    missing_tools = variables.values.get("identity", {}).get("missing_tools", ())
+    return next((program for program in _PROGRAM.findall(command) if program in missing_tools), None)
 
 
 def _applies(rule: ManualStepRule | InspectRule, variables: VariableValues) -> bool:

@@ -21,6 +21,7 @@ It can read:
 - `short_unix_table(i)`: the text of a container's file `unix`, or "" if it has more than 100 sockets.
 - `default_routes(path, interfaces, gateways)`: the default routes in a file `route` or `ipv6_route`, the preferred one
   first. `is_default_route(word)` tests the words of one row.
+- `read_tcp_listeners(path, most, listeners)`: the rows of the listeners in a file `tcp` or `tcp6`.
 - `processes()`: the number of processes that were read with `pid/stat`. `PROC[n]` is the id of one, `NAME[pid]` its
   command, `AFTER[pid]` the fields of its stat line after the command.
 - a long file of which only little is needed: read it with `getline` from its path, then `close` it. Other probes do not
@@ -39,7 +40,10 @@ from bot.core.visit.records import READ_RECORDS
 from bot.core.visit.scripts import read_script
 
 DEFAULT_ROUTES = read_script(__name__, "default_routes.awk")
-AWK_LIBRARY = READ_RECORDS + DEFAULT_ROUTES + read_script(__name__, "gather_library.awk")
+READ_TCP_TABLE = read_script(__name__, "tcp_table.awk")
+"""awk functions for /proc/PID/net/tcp and tcp6, such as `read_tcp_listeners`. Gather functions always have them."""
+
+AWK_LIBRARY = READ_RECORDS + DEFAULT_ROUTES + READ_TCP_TABLE + read_script(__name__, "gather_library.awk")
 
 EXPAND_FILES_SCRIPT = read_script(__name__, "expand_files.sh")
 DESCRIPTOR_COUNTS_SCRIPT = "sizes"

@@ -12,8 +12,8 @@ exec 5>&1
 # shellcheck disable=SC2086 # split into words on purpose
 PLAN=$({
   echo
-  grep -sHvE "$SKIPS" $files /dev/null
-  eval "$MORE"
+  grep -sHvE "$SKIPS" $files /proc/./uptime
+  eval "$MORE" 2>/dev/null
 } 3>&- 5>&- | awk "$AWK" 9>&1 >&5 5>&-) || exit
 exec 5>&-
 unset AWK FILES SKIPS MORE files netns_files process_files file dir

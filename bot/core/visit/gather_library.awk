@@ -225,6 +225,13 @@ function emit_carry(   k, words) {
   SAID = ASKED = KEEPS = 0
 }
 
+# Fails unless grep has printed a file that every host has. Its status is the same for a missing file as for an error.
+function require_files() {
+  if ("/proc/./uptime" in ROWS) return
+  print "grep could not read the files in /proc" >"/dev/stderr"
+  exit 1
+}
+
 # Hands the shell the baseline of is_idle, and the line that marks the output as complete.
 function emit_end() {
   if (SAMPLE == 1) print "activity='" ACTIVITY "'" >CODE

@@ -12,11 +12,13 @@ from pydantic import ValidationError
 from bot.core.text import escape_false_breaks, sanitize_text
 from bot.core.visit.names import repair_split_names
 from bot.core.visit.probe import (
+    TOOL_FAILED,
     Facts,
     JoinedFacts,
     NoEvidence,
     NotApplicable,
     ParseError,
+    PartialFacts,
     Probe,
     Reading,
     Sampling,
@@ -31,6 +33,7 @@ _SectionKey = tuple[bytes, ...]
 _Section = tuple[float, float, bytes, bytes]
 """The host's uptime at its start and end, its text, and the exit status and errors from its end marker."""
 _SUCCESS_STATUSES = (b"0", b"0\n")
+_PACKAGE_ADVICE = re.compile(r"\w{1,20}: [A-Za-z' ]{1,60} \(install the package [a-z0-9-]{1,20}\)", re.ASCII)
 _SIGNAL_BASE = 128  # a shell adds it to the signal that ended a command
 
 
@@ -87,6 +90,7 @@ def _find_sections(
     ran_to_end = False
     opening_piece = closing_piece = b""
     # After the nonce, "+" begins a section, "-" begins its status, "=" completes it, and "." ends the program.
+    # "!" adds the errors of its tools to a section that is already complete.
     for piece in (b"\n" + stdout).split(f"\n@{nonce}".encode())[1:]:
         match piece[:1]:
             case b"+":
@@ -98,6 +102,12 @@ def _find_sections(
                 title, section = _parse_section(opening_piece, closing_piece)
                 if title in expected_titles:
                     sections.setdefault(title, section)
+                opening_piece = closing_piece = b""
+            case b"!":
+                title_line, _, errors = piece.partition(b"\n")
+                title = tuple(title_line.split()[1:])
+                if title in sections:
+                    sections[title] = (*sections[title][:3], b"%d\n%s" % (TOOL_FAILED, errors))
                 opening_piece = closing_piece = b""
             case b".":
                 ran_to_end = True
@@ -210,15 +220,29 @@ def _parse_probe(
 ) -> ProbeOutcome:
     reading_by_sample = output.readings.get(probe.name, {})
     readings: list[Reading] = []
+    tool_errors: dict[str, None] = {}
     for sample in samples:
         reading = reading_by_sample.get(sample)
         if reading is None:
             return Unknown("no answer" if output.ended else f"no answer: {output.abort_reason}")
-        if reading.exit_status or reading.timed_out or not reading.complete:
+        if reading.exit_status == TOOL_FAILED and reading.complete:
+            tool_errors[_explain_failure(probe, reading)] = None
+        elif reading.exit_status or reading.timed_out or not reading.complete:
             return Unknown(_explain_failure(probe, reading))
         text = repair_split_names(reading.text, is_clean=output.is_clean)
         readings.append(reading if text is reading.text else replace(reading, text=text))
-    return _explain_skipped(probe, readings[-1], joined_facts) or _parse_readings(probe, readings, joined_facts)
+    outcome = _explain_skipped(probe, readings[-1], joined_facts) or _parse_readings(probe, readings, joined_facts)
+    return _add_tool_errors(outcome, list(tool_errors)) if tool_errors else outcome
+
+
+def _add_tool_errors(outcome: ProbeOutcome, errors: Sequence[str]) -> ProbeOutcome:
+    """Facts that can be partial list the errors as not read. Any other outcome is unknown."""
+    if isinstance(outcome, Unknown):
+        return Unknown(errors[0])
+    partial_facts = [facts for facts in outcome if isinstance(facts, PartialFacts)]
+    if not partial_facts:
+        return Unknown(errors[0])
+    return tuple(facts.model_copy(update={"unseen": [*errors, *facts.unseen]}) for facts in partial_facts)
 
 
 def _explain_skipped(
@@ -256,12 +280,22 @@ def _explain_failure(probe: Probe[Any], reading: Reading) -> str:
         return f"truncated at {probe.max_bytes} bytes"
     if _SIGNAL_BASE < reading.exit_status < _SIGNAL_BASE + 65:
         return f"killed by signal {reading.exit_status - _SIGNAL_BASE}"
+    if _PACKAGE_ADVICE.fullmatch(reading.stderr):
+        return reading.stderr
     missing_command = re.search(r"(?:^|[\s:/])([\w.+-]{1,40}): (?:command )?not found", reading.stderr)
     if not missing_command:
         missing_command = re.search(r"failed to execute ([\w.+/-]{1,60}): No such file", reading.stderr)
     if missing_command:
         return f"{missing_command[1]}: not found"
-    stderr_lines = reading.stderr.strip().splitlines()
+    stderr_lines = [line for line in reading.stderr.strip().splitlines() if line.strip()]
     if stderr_lines:
-        return sanitize_text(stderr_lines[-1])
+        return sanitize_text(_choose_error_line(stderr_lines, reading.exit_status))
     return f"exit status {reading.exit_status}"
+
+
+def _choose_error_line(lines: Sequence[str], exit_status: int) -> str:
+    """The last line of a script that failed, and the first of a tool. A usage text follows the actual error."""
+    if exit_status == TOOL_FAILED:
+        return lines[0]
+    usage_index = next((index for index, line in enumerate(lines) if line.lower().startswith("usage:")), len(lines))
+    return lines[max(0, usage_index - 1)]

@@ -59,6 +59,10 @@ class NotApplicable(NoEvidence):
     """The probe does not apply to this host, such as a counter that its kernel lacks. This is not missing evidence."""
 
 
+TOOL_FAILED = 256
+"""The `exit_status` of a script that ended with 0 although a tool in it reported an error."""
+
+
 @dataclass(slots=True, unsafe_hash=True)  # not frozen: 3x faster to create, and a visit has fifty
 class Reading:
     """What one probe printed in one sample of a visit.

@@ -6,7 +6,8 @@ section. The nonce never appears in process arguments or the environment.
 
 Each section has its own time limit and byte limit, and reports its exit status and the first lines of its standard
 error. A section that is missing, slow, too long or garbled makes its own probe Unknown, with the reason, and no other
-probe. The program writes nothing on the host and runs at low priority.
+probe. In a built-in probe, so does an error message of any tool (`tool_errors.sh`).
+The program writes nothing on the host and runs at low priority.
 
 The load on the host depends mostly on the number of processes. The limits for one section take three programs and seven
 processes. So all samples first run together under one time limit and one byte limit (`run_batch`), and files that
@@ -46,7 +47,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.shell import GATHER, LIB, RUN_BATCH, RUN_VISIT
 from bot.core.visit.unprivileged import UNPRIVILEGED
 
-_SECTION_OVERHEAD_BYTES = 4_096  # marks and the head of standard error
+_SECTION_OVERHEAD_BYTES = 8_192  # marks and the head of standard error
 _BATCH_SECONDS = 8
 _KILL_SECONDS = 1.5  # seconds that `timeout -k 1` may need beyond its limit
 _OVERHEAD_SECONDS = 10.0  # seconds for everything without a limit of its own, on a busy host and a slow network
@@ -122,6 +123,7 @@ def compose_probe_file(probe: Probe[Any]) -> str:
     files = dict.fromkeys(gather.files)
     first_sample_files = [file for file in dict.fromkeys(gather.first_sample_files) if file not in files]
     traits = {
+        "e": _is_strict(probe),
         "g": probe.gather,
         "n": _needs_namespaces(probe),
         "r": probe.root,
@@ -214,6 +216,11 @@ def idle_timeout(probes: Sequence[Probe[Any]], window: float = 3.0) -> float:
 def _compute_idle_timeout(probes: Sequence[Probe[Any]], window: float) -> float:
     section_timeouts = [float(section_seconds(probe)) for probe in probes]
     return window + max([window + _BATCH_SECONDS, *section_timeouts]) + _KILL_SECONDS + _OVERHEAD_SECONDS
+
+
+def _is_strict(probe: Probe[Any]) -> bool:
+    """Whether an error message makes the probe fail. Only the exit status counts for other people's scripts."""
+    return not probe.package and probe.facts.__module__.startswith("bot.probes.")
 
 
 def _needs_namespaces(probe: Probe[Any]) -> bool:

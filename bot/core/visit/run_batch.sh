@@ -1,5 +1,5 @@
 # Functions that run all probes in one shell, under one time limit and one byte limit.
-# shellcheck disable=SC2154 # set by other parts of the program: nl, mark, up, files, begun, idle, script
+# shellcheck disable=SC2154 # set by other parts of the program: nl, mark, up, files, begun, idle, script, strict
 
 activity=
 
@@ -52,7 +52,7 @@ any_carried() {
 run_gathers() {
   gather_patterns=$1 gather_skips=$2 gather_more=$3 gather_probes=$4 gather_baselines=$5
   [ -n "$gather_probes$gather_baselines" ] || return 0
-  program= run=start\(\)$nl
+  program= run="require_files(); start()$nl"
   for name in $gather_probes; do program="$program\$awk_$name" run="$run$name(); emit_section(\"$name\")$nl"; done
   for name in $gather_baselines; do program="$program\$awk_$name" run="$run$name(); emit_carry()$nl"; done
   eval "program=\$awk_lib$program"
@@ -61,14 +61,15 @@ run_gathers() {
   # shellcheck disable=SC2086 # split into words on purpose
   code=$({
     echo "$mark $up"
-    grep -sHvE "$gather_skips" $files /dev/null
+    grep -sHvE "$gather_skips" $files /proc/./uptime
     eval "$gather_more"
-  } 3>&- 6>&- |
-    ACTIVITY=$activity awk "$program END {$nl$run emit_end()$nl}" 9>&1 >&3 3>&- 6>&-)
+  } 3>&- 6>&- 7>&- |
+    ACTIVITY=$activity awk "$program END {$nl$run emit_end()$nl}" 9>&1 >&3 3>&- 6>&- 7>&-)
   case $nl$code in *"${nl}whole=yes") eval "$code" ;; esac
 }
 
 # Runs a probe's script in a subshell. If it fails, it is not marked as done, so `section` runs it again on its own.
+# The messages of a strict probe go to collect_batch_errors, on descriptor 7.
 # Arguments: probe.
 run_script() {
   case $completed in *" $1 "*) return ;; esac
@@ -81,16 +82,19 @@ run_script() {
     return
   }
   carried_lines=$(
-    exec 4>&1 >&3 3>&- 6>&-
+    case $strict in *" $1 "*) exec 2>&7 ;; esac
+    exec 4>&1 >&3 3>&- 6>&- 7>&-
     eval "script=\$ask_$1"
     eval "unset mark activity name word idle script carried_lines code completed program run whole begun gathers awk_lib \
       awk_$1 begun_$1 plan_$1 sized SIZES tables files netns_files process_files file dir found n up up_frac cs rest due left \
-      frac began last closed nl${nl}set --
+      frac began last closed strict nl${nl}set --
       $script"
   ) || {
+    printf '\n%s\n' "$mark" >&7
     now
     return
   }
+  printf '\n%s %s %s\n' "$mark" "$1" "$SAMPLE" >&7
   end_section "$1"
   # shellcheck disable=SC2086 # split into words on purpose
   [ -z "$carried_lines" ] || {

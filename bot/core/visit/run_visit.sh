@@ -16,7 +16,7 @@ run_with_watchdog() {
   $session_command sh -c "$2" 3>&- &
   child=$!
   (
-    exec >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&-
+    exec >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&-
     trap 'kill "$sleeper"; exit' TERM
     sleep "$1" &
     sleeper=$!
@@ -42,7 +42,7 @@ run_batch() {
   # The signal is KILL because after TERM, timeout(1) only waits for the shell, not for children that ignore TERM.
   # The program is passed in the environment because bash reads a script from a pipe one byte at a time.
   # The batch moves it to variables that are not exported, so that the tools that it starts do not inherit it.
-  completed=$({
+  completed=$({ {
     echo "$mark" | {
       exec 5<&0 6>&4 4>&- 3>&-
       export files1 files2 files3 skips1 skips2 skips3 more1 more2 more3
@@ -66,7 +66,7 @@ run_batch() {
       line=
       head -c 1 | if IFS= read -r line || [ -n "$line" ]; then echo over >&4; fi
     }
-  } 4>&1)
+  } 7>&1 | collect_batch_errors >&3; } 4>&1)
   completed=$nl$completed$nl
   case $completed in
     *"${nl}over$nl"*) completed= alone=yes ;;
@@ -87,27 +87,16 @@ restore_carry() {
   unset IFS
 }
 
-# Prints the first six lines with the prefix "e", and discards the rest.
-tag_stderr() {
-  stderr_lines=0
-  while [ $stderr_lines -lt 6 ] && IFS= read -r line; do
-    printf 'e %.400s\n' "$line"
-    line=
-    stderr_lines=$((stderr_lines + 1))
-  done
-  [ -z "$line" ] || printf 'e %.400s\n' "$line"
-  [ $stderr_lines -lt 6 ] || exec cat >/dev/null
-}
-
-# Splits $report into a section's exit status, its stderr and the lines that it carries.
+# Splits $report into a section's exit status, its stderr, the failures in it, and the lines that it carries.
 parse_report() {
-  status= errors=
+  status= errors= failures=
   set -f
   IFS=$nl
   for line in $report; do
     case $line in
       s\ *) status=${line#s } ;;
       e\ *) errors=$errors$nl${line#e } ;;
+      f\ *) failures=$failures$nl${line#f } ;;
       *) [ ${#CARRY} -gt 64000 ] || CARRY=$CARRY$line$nl ;;
     esac
   done
@@ -129,7 +118,7 @@ section() {
   eval "AWK=\${sent_awk_$section_probe-} FILES=\${files_$section_probe-} SKIPS=\${skips_$section_probe-}"
   eval "MORE=\${more_$section_probe-} script=\$sent_ask_$section_probe"
   [ -z "$AWK" ] || {
-    AWK="$sent_awk_lib$AWK END { start(); $section_probe(); alone() }"
+    AWK="$sent_awk_lib$AWK END { require_files(); start(); $section_probe(); alone() }"
     script=$sent_gather_alone$nl$script
   }
   now
@@ -144,9 +133,15 @@ section() {
     printf 's %s\n' "$?" >&4
   } 2>&5 5>&- | head -c "$section_bytes" >&3; } 5>&1 | tag_stderr; } 4>&1)
   parse_report
+  [ "$status" = 0 ] || name_missing_package
   now
   printf '\n%s- %s %s %s %s%s\n%s=\n' "$mark" "$section_probe" "$section_sample" "$up" "${status:-lost}" "$errors" "$mark"
-  [ "$status" = 0 ] || failed="$failed$section_probe "
+  if [ "$status" != 0 ]; then
+    failed="$failed$section_probe "
+  elif [ -n "$failures" ]; then
+    errors=$failures
+    case $sent_strict in *" $section_probe "*) print_tool_errors "$section_probe $section_sample" ;; esac
+  fi
 }
 
 # Calls wait_until with its arguments if sections are running outside the batch.

@@ -1,7 +1,8 @@
 # Collects the probe files of a visit, works out which probes run in which sample, and runs them.
 # shellcheck disable=SC2154,SC2034 # shared with other parts of the program: nl, uid, cs, sent, needs_namespaces, began, alone
 
-sent='sent_lib sent_awk_lib sent_UNPRIVILEGED' rank0= rank1= rank2= rank3= added=0 longest_timeout=0 largest_output=0
+sent='sent_lib sent_awk_lib sent_UNPRIVILEGED sent_strict' sent_strict=' '
+rank0= rank1= rank2= rank3= added=0 longest_timeout=0 largest_output=0
 files1= files2= files3= more1= more2= more3= needs_namespaces= needs_sizes= separate_sections=
 skips1=$SKIP_NOTHING skips2=$SKIP_NOTHING skips3=$SKIP_NOTHING
 
@@ -19,11 +20,12 @@ add_files() {
 
 # Registers a probe for the visit.
 # A probe file assigns its code to variables, and calls this function with their names. Shells copy long words slowly.
-# Traits: a runs alone, g gathers, n needs namespaces, r needs root, s needs sizes.
+# Traits: a runs alone, e is strict (an error message is a failure), g gathers, n needs namespaces, r needs root, s needs sizes.
 add_probe() {
   probe_name=$1 probe_rank=$2 probe_samples=$3 probe_seconds=$4 probe_bytes=$5 probe_traits=$6 probe_idle=$7
   probe_triggers=$8 probe_files=$9 probe_first=${10} probe_skips=${11} probe_more=${12} probe_variables=${13}
   case $uid:$probe_traits in 0:*a*) ;; *r*a*) return ;; esac
+  case $probe_traits in *e*) sent_strict="$sent_strict$probe_name " ;; esac
   case $probe_traits in *n*) needs_namespaces=yes ;; esac
   case $probe_traits in
     *a*)

@@ -15,6 +15,6 @@ LIB = _CLOCK_SCRIPT + _FIND_NAMESPACES_SCRIPT + EXPAND_FILES_SCRIPT
 
 RUN_BATCH = RECORD_FUNCTIONS + read_script(__name__, "run_batch.sh")
 
-RUN_VISIT = read_script(__name__, "run_visit.sh")
+RUN_VISIT = read_script(__name__, "tool_errors.sh") + read_script(__name__, "run_visit.sh")
 
 GATHER = {"awk_lib": AWK_LIBRARY, "gather_alone": GATHER_ALONE}

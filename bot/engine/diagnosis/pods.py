@@ -302,18 +302,19 @@ def _accept_queues(visit_facts: _VisitFacts, netns: str, pod_name: str) -> tuple
             return dict.fromkeys(columns, Unknown(LISTENERS_NOT_READ)), ""
         return dict.fromkeys(columns, 0), ""
     fullest_listener, queue_length = max(median_queues, key=lambda pair: _rank_by_fill(*pair))
-    full_count = sum(queue > listener.send_q for listener, queue in median_queues)
+    full_count = sum(queue > listener.send_q for listener, queue in median_queues if listener.send_q is not None)
+    missing_limit = Unknown("the limits of the queues need ss") if fullest_listener.send_q is None else None
     name = f"{fullest_listener.process or 'a process'} on {fullest_listener.local}" if queue_length else ""
     return {
         "listeners": len(median_queues),
         "queue": queue_length,
-        "queue_limit": fullest_listener.send_q,
-        "full_queues": full_count,
+        "queue_limit": missing_limit or fullest_listener.send_q or 0,
+        "full_queues": missing_limit or full_count,
     }, name
 
 
 def _rank_by_fill(listener: Listener, queue_length: int) -> tuple[float, int]:
-    return queue_length / max(1, listener.send_q), queue_length
+    return queue_length / (listener.send_q or 1), queue_length
 
 
 def _largest_holders(processes: Iterable[ProcessSockets]) -> tuple[SocketHolder, ...]:

@@ -71,6 +71,7 @@ def read_queues(snapshot: Snapshot) -> QueueListing | Unknown:
             place=listener.pod or listener.container or listener.unit or listener.netns_label,
         )
         for listener in facts.listeners
+        if listener.send_q is not None  # `facts.unseen` says that ss is missing
     ]
     share, unseen = _check_namespaces(snapshot, facts.skipped)
     return QueueListing(queues=queues, read=share, unseen=facts.unseen + unseen)

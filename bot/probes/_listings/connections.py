@@ -6,6 +6,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._listings.processes import PROCESS_FUNCTIONS
 from bot.probes._listings.rows import Parts, define_row_probe
+from bot.probes._shared.sockets import EXPECT_SS_HEADER
 from bot.probes._shared.text import require_tools
 
 _LISTENING_STATES = ("LISTEN", "UNCONN")
@@ -42,5 +43,7 @@ def _describe_socket(line: str) -> Row:
     }
 
 
-_SCRIPT = read_script(__name__, "connections.sh", NAME_OWNERS=read_script(__name__, "name_owners.awk"))
+_SCRIPT = read_script(
+    __name__, "connections.sh", NAME_OWNERS=EXPECT_SS_HEADER + read_script(__name__, "name_owners.awk")
+)
 PROBE = define_row_probe("connections", require_tools("ss") + UNPRIVILEGED + PROCESS_FUNCTIONS + _SCRIPT, _list_rows)

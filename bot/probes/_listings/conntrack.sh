@@ -15,6 +15,7 @@ print_topic() {
     { $within sh -c "$LIST_CONNTRACK list_conntrack 0 -f $family" || echo unlisted; } | sed -n "
       s/^sampled\$/unread only the first $SAMPLE_ROWS entries were read, because conntrack(8) is not available/p
       s/^unlisted\$/unread could not list the entries: install conntrack(8) and load nf_conntrack_netlink/p
+      /^ipv[46] /!s/^[^u].*/unread conntrack printed a line that is not an entry/p
       /^$family .*${show_text:-}/p"
   done
 }

@@ -5,7 +5,7 @@
 # Arguments: path, extended regular expression.
 print_settings() {
   echo "= $1"
-  if ! read_flow_file "$1" "$MAX_FILE_BYTES"; then
+  if ! read_flow_file "$1" "$MAX_FILE_BYTES" 2>/dev/null; then
     echo "unread could not read $1"
     return
   fi

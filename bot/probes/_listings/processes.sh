@@ -5,7 +5,7 @@
 list_all_descriptors() {
   if find /dev/null -printf '' 2>/dev/null; then # GNU find is much cheaper than ls
     printf '%s\n' /proc/[0-9]*/fd |
-      xargs sh -c 'exec find "$@" -mindepth 1 -printf "%-32h%.20l\n"' sh 2>/dev/null
+      xargs sh -c 'exec find "$@" -mindepth 1 -printf "%-32h%.20l\n" 2>/dev/null' sh
   else
     list_descriptors /proc/[0-9]*/fd | awk '{ printf "%-32s%.20s\n", "/proc/" $1 "/fd", $3 }'
   fi

@@ -8,6 +8,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._listings.namespaces import Listing, define_probe, split_namespaces
 from bot.probes._listings.processes import PROCESS_FUNCTIONS, Process, split_processes
+from bot.probes._shared.sockets import EXPECT_SS_HEADER
 from bot.probes._shared.text import parse_number, require_tools
 
 
@@ -71,7 +72,7 @@ PROBE = define_probe(
     require_tools("ss")
     + UNPRIVILEGED
     + PROCESS_FUNCTIONS
-    + read_script(__name__, "queues.sh", ADD_OWNERS=read_script(__name__, "add_owners.awk")),
+    + read_script(__name__, "queues.sh", ADD_OWNERS=EXPECT_SS_HEADER + read_script(__name__, "add_owners.awk")),
     parse,
     QueueListing,
 )

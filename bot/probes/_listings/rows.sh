@@ -36,8 +36,11 @@ print_part() {
   part=$1
   shift
   echo "= $part"
-  { error=$($within "$@" 2>&1 >&5 5>&-); } 5>&1 ||
+  if { error=$($within "$@" 2>&1 >&5 5>&-); } 5>&1; then
+    [ -z "$error" ] || printf '%s\n' "$error" >&2
+  else
     printf 'unread could not read the %s: %.200s\n' "$part" "${error:-exit status $?}" | head -n 1
+  fi
 }
 
 # Prints the beginning of a command's output, and "= end" if that is all of it.

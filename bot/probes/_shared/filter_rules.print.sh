@@ -58,7 +58,8 @@ dump_rules() {
   case $kinds in
     *' nft '*)
       if command -v nft >/dev/null; then
-        tables=$($within nft list chains) || echo 'failed nft'
+        tables=$($within nft list chains 2>/dev/null) || echo 'failed nft'
+        case $tables in '' | *'table '*) ;; *) echo 'failed nft' ;; esac
       else
         echo 'unread nft is not installed, so native nftables rules cannot be read'
       fi

@@ -6,9 +6,9 @@ import re
 from bot.core.path.question import is_address
 from bot.core.visit.probe import ParseError
 from bot.core.visit.scripts import read_script
-from bot.probes._shared.text import ADDRESS_ROWS
+from bot.probes._shared.text import ADDRESS_ROWS, EXPECT_OUTPUT
 
-ENTER_FLOW = read_script(__name__, "flow.enter.sh", ADDRESS_ROWS=ADDRESS_ROWS)
+ENTER_FLOW = EXPECT_OUTPUT + read_script(__name__, "flow.enter.sh", ADDRESS_ROWS=ADDRESS_ROWS)
 """Shell code that exits if no connection was given, and defines `at`, which runs a command in its namespace."""
 
 HEX_ADDRESS = read_script(__name__, "flow.hex_address.awk")

@@ -35,6 +35,9 @@ resolve_inside() {
       sh -c "$LOOK_UP_ISOLATED" sh "$name" "$hosts" "$conf" "$sources" "$@"
 }
 
+# Succeeds if the host has a tool that looks up names.
+can_resolve() { command -v getent >/dev/null || command -v nslookup >/dev/null; }
+
 # Prints "name ADDRESS" for up to eight addresses.
 # Arguments: name, then an optional prefix such as `timeout 3`.
 resolve() {
@@ -63,6 +66,7 @@ resolve() {
   else
     lookup_output=$(resolve_inside "$name" "$@") || return 125
   fi
+  case $* in *getent*) expect_rows getent "$lookup_output" '*STREAM*' || return 125 ;; esac
   printf '%s\n' "$lookup_output" | awk '
     /^Name:/ { in_answer = 1 }
     {

@@ -14,7 +14,9 @@ printf '%s\n' "$rows" | while read -r word interface source destination rest; do
   [ "$word" = sender ] || continue
   # Looking up the incoming packet itself would count as a drop. `from` works only with a local address, and
   # `fibmatch`, which lists every next hop, only since Linux 4.13.
-  route=$($enter ip -o route get fibmatch "$source" from "$destination" || $enter ip -o route get fibmatch "$source" ||
-    $enter ip -o route get "$source") 2>/dev/null
+  route=$({
+    $enter ip -o route get fibmatch "$source" from "$destination" || $enter ip -o route get fibmatch "$source" ||
+      $enter ip -o route get "$source"
+  } 2>/dev/null)
   printf 'route %s\n' "$route"
 done

@@ -4,12 +4,12 @@
 # Prints "server PID", then a "config" line for each statement.
 # Arguments: pid.
 print_server_config() {
-  read_process_ids "$1" && name=$(cat "/proc/$1/comm" 2>/dev/null) || return 0
+  read_process_ids "$1" && name=$(cat "/proc/$1/comm") || return 0
   echo "server $1"
   may_read configuration || return 0
   # Workers overwrite their command line, so it is taken from a parent with the same name.
   master=$1
-  [ "$(cat "/proc/$process_parent/comm" 2>/dev/null)" != "$name" ] || master=$process_parent
+  [ "$(cat "/proc/$process_parent/comm")" != "$name" ] || master=$process_parent
   case $name in
     nginx) software=nginx ;;
     haproxy) software=haproxy ;;

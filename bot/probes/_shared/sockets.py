@@ -13,6 +13,9 @@ from bot.probes._shared.text import LIST_DESCRIPTORS, parse_number
 REMOVE_NAMES = read_script(__name__, "sockets.remove_names.awk")
 """The beginning of an awk program for `ss -e`. After it, no cgroup name can imitate a field."""
 
+EXPECT_SS_HEADER = read_script(__name__, "sockets.expect_header.awk")
+"""The beginning of an awk program that reads `ss` from a pipe, where no output would pass for no sockets."""
+
 ADD_HOLDERS = LIST_DESCRIPTORS + read_script(
     __name__, "sockets.add_holders.sh", ADD_HOLDERS=read_script(__name__, "sockets.add_holders.awk", MAX_HOLDERS=300)
 )
@@ -24,7 +27,10 @@ TCP_STATE = read_script(__name__, "sockets.tcp_state.awk")
 REMOVE_KEYS = TCP_STATE + read_script(__name__, "sockets.remove_keys.awk")
 """The beginning of an awk program for `ss -i` without `-H`. After it, each row begins with a TCP state."""
 
-GROUP_SOCKETS = REMOVE_KEYS + REMOVE_NAMES + read_script(__name__, "sockets.group.awk")
+NORMALIZE_WILDCARDS = read_script(__name__, "sockets.normalize_wildcards.awk")
+"""The beginning of an awk program for `ss -e`. After it, `*` is a dual-stack wildcard in every version of iproute2."""
+
+GROUP_SOCKETS = NORMALIZE_WILDCARDS + REMOVE_KEYS + REMOVE_NAMES + read_script(__name__, "sockets.group.awk")
 """An awk program for the output of `ss -tanoie`. It prints a `group` line for each :class:`SocketGroup`."""
 
 

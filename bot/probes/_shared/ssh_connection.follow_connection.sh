@@ -9,7 +9,7 @@ print_ssh_route() {
   case $route in local\ *) ;; *) return ;; esac
   prepare_unprivileged
   # shellcheck disable=SC2154 # set by prepare_unprivileged
-  pids=$($unprivileged ss -Htne state established "( sport = :$client_port and dport = :$server_port )" | add_holders |
+  pids=$($unprivileged ss -tne state established "( sport = :$client_port and dport = :$server_port )" | add_holders |
     awk "$REMOVE_NAMES"'sub(/.* holders:/, "") {
       gsub(/,/, " ", $1)
       printf " %s", $1

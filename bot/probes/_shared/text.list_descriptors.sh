@@ -26,5 +26,8 @@ list_descriptors() {
       target = substr($0, arrow + 4)
       gsub(/ /, "?", target)
       print pid, name, target
+    }
+    END {
+      if (!NR) print "ls could not list the descriptors" >"/dev/stderr"
     }'
 }

@@ -30,6 +30,9 @@ def require_tools(*tools: str) -> str:
     )
 
 
+EXPECT_OUTPUT = read_script(__name__, "text.expect_output.sh")
+"""Shell functions `expect_output` and `expect_rows`, which make the probe fail if a tool prints something else."""
+
 FIND_IP = read_script(__name__, "text.find_ip.sh")
 """Shell code that puts the path of `ip` into `$ip`, or ends the script when there is none."""
 

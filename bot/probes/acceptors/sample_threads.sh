@@ -78,7 +78,7 @@ print_switches
 for round in 1 2 3; do
   echo "look $round"
   grep -sH '' $files
-  [ $round = 3 ] || sleep 0.2 || sleep 1
+  [ $round = 3 ] || sleep 0.2 2>/dev/null || sleep 1
 done
 print_throttled
 # A process that is only paused now and then still accepts connections. Give it time to run again.

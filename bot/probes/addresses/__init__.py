@@ -14,6 +14,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
 from bot.probes._shared.text import (
+    EXPECT_OUTPUT,
     InNamespace,
     parse_address_row,
     parse_process_lines,
@@ -67,7 +68,7 @@ class AddressesFacts(Facts):
 
 GATHER = Gather((), awk=read_script(__name__, "gather.awk"))
 
-SCRIPT = require_tools("grep", "ip") + read_script(__name__, "read_gateway.sh")
+SCRIPT = require_tools("grep", "ip") + EXPECT_OUTPUT + read_script(__name__, "read_gateway.sh")
 
 _IF_INET6_ROW = re.compile(r"([0-9a-f]{32}) [0-9a-f]{1,8} [0-9a-f]{1,4} [0-9a-f]{1,4} ([0-9a-f]{1,4}) +(\S{1,60})")
 _GATEWAY_LINE = re.compile(r"via (\S{1,60}) ([0-9A-F]{8})(?: ([0-9a-f:]{0,59}))?")

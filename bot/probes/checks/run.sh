@@ -26,4 +26,4 @@ on_check() {
 
 set -f
 cd / || exit
-read_declarations checks </dev/null || printf 'error %s\n' "$problem"
+read_declarations checks </dev/null 2>/dev/null || printf 'error %s\n' "$problem"

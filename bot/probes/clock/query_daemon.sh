@@ -30,13 +30,13 @@ fi
 echo "daemon $daemon"
 case $daemon in
   chrony) # UDP, because the Unix socket would make chronyc create a file; the parser explains status 1
-    chronyc -n -h 127.0.0.1 tracking || chronyc -n -h ::1 tracking || [ $? = 1 ] ;;
+    { chronyc -n -h 127.0.0.1 tracking || chronyc -n -h ::1 tracking; } 2>/dev/null || [ $? = 1 ] ;;
   ntp) # ntpq is slow to give up and then exits with 0, so the address is chosen first
     if ! grep -qsE ': (0100007F|7F000001):007B ' /proc/net/udp && grep -qs ':007B ' /proc/net/udp6; then
       ntpq -pn ::1
     else
       ntpq -pn 127.0.0.1
-    fi ;;
+    fi 2>/dev/null ;;
   timesyncd)
     # before systemd 239
     [ ! -e /run/systemd/timesync/synchronized ] || echo synchronized

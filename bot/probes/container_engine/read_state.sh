@@ -21,7 +21,7 @@ mark_lines() { awk -v engine="$1" -v most="$2" "$MARK_LINES"; }
 query_engine() {
   kind=$1 paths=$2
   shift 2
-  answer=$(timeout -s KILL "$WAIT_SECONDS" "$@" 2>/dev/null)
+  { answer=$(timeout -s KILL "$WAIT_SECONDS" "$@"); } 2>/dev/null
   case $?:$answer in
     137:* | 124:*)
       echo 'state hung'

@@ -13,6 +13,7 @@ from bot.core.firewall.decision import parse_ruleset
 from bot.core.firewall.packet import Packet
 from bot.core.firewall.questions import Destinations, find_destinations
 from bot.core.firewall.rules import Ruleset
+from bot.core.visit.file_reads import READ_TCP_TABLE
 from bot.core.visit.probe import Cost, Idle, JoinedFacts, ParseError, Probe, Reading, Sampling
 from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
@@ -35,7 +36,7 @@ SCRIPT = (
         MAX_CONTAINERS=100,
         MAX_LISTENERS=100,
         ADDRESS_ROWS=ADDRESS_ROWS,
-        LIST_CONTAINER_LISTENERS=read_script(__name__, "list_listeners.awk"),
+        LIST_CONTAINER_LISTENERS=READ_TCP_TABLE + read_script(__name__, "list_listeners.awk"),
     )
 )
 

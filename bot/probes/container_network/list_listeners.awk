@@ -2,20 +2,20 @@
 #
 # That line is missing if the process has exited, or if there are more than `most` listeners.
 
-# Prints the listeners in a TCP table, and returns the number of rows read.
-function print_listeners(pid, file,   line, word, rows) {
-  # Listeners come first.
-  while ((getline line <file) > 0 && split(line, word) && (!rows++ || word[4] == "0A") && rows <= most) {
-    if (rows > 1) print "listener " pid " " word[2]
+# Prints the listeners in a TCP table, and returns their number, or -1 if it cannot be read.
+function print_listeners(pid, file,   found, listeners, row, word) {
+  found = read_tcp_listeners(file, most, listeners)
+  for (row = 1; row <= found && row <= most; row++) {
+    split(listeners[row], word)
+    print "listener " pid " " word[2]
   }
-  close(file)
-  return rows
+  return found
 }
 BEGIN {
   count = split(pids, pid, " ")
   for (k = 1; k <= count; k++) {
-    rows6 = print_listeners(pid[k], "/proc/" pid[k] "/net/tcp6")
-    rows = print_listeners(pid[k], "/proc/" pid[k] "/net/tcp")
-    if (rows && rows <= most && rows6 <= most) print "listed " pid[k]
+    count6 = print_listeners(pid[k], "/proc/" pid[k] "/net/tcp6")
+    count4 = print_listeners(pid[k], "/proc/" pid[k] "/net/tcp")
+    if (count4 >= 0 && count4 <= most && count6 <= most) print "listed " pid[k]
   }
 }

@@ -42,13 +42,13 @@ function failing_flows(   i, k, current_counters, before, word, previous, delta,
     if (delta["closed"] >= 5) symptoms[i] = symptoms[i] "+closed"
     if (i == OWN && delta["forwarded"] >= 3) symptoms[i] = symptoms[i] "+forwarded"
     # Queries to a forwarder on loopback, such as Docker's, and its errors count as received too, so up to two thirds of
-    # the datagrams arrive although DNS is down. The pattern matches a socket that is connected to port 53.
-    if (3 * delta["sent"] > 4 * delta["received"] && failing_flows_find(i, "udp", ":0035 01 ")) {
+    # the datagrams arrive although DNS is down.
+    if (3 * delta["sent"] > 4 * delta["received"] && failing_flows_has_query(i)) {
       symptoms[i] = symptoms[i] "+dns"
     }
     if (symptoms[i] == "" && (ID[i] in queued ||
         delta["segments"] >= 300 && open && open <= FAILING_FLOWS_MAX_ROUTINE ||
-        delta["opens"] > 0 && open && failing_flows_find(i, "tcp", " 0A [0-9A-F]+:0*[1-9A-F]"))) {
+        delta["opens"] > 0 && open && failing_flows_has_queue(i))) {
       symptoms[i] = "-busy"
     }
     if (symptoms[i] ~ /^[+](forwarded|closed)$/ && ID[i] in queued) symptoms[i] = symptoms[i] "-busy"
@@ -119,15 +119,23 @@ function failing_flows_list_used(path,   line, word, rows, listens, seen) {
   close(path)
 }
 
-# Returns whether a row of a socket table matches. For TCP, only the listeners are searched.
-function failing_flows_find(i, table, pattern,   k, path, line, rows, found) {
+# Returns whether a UDP socket is connected to port 53.
+function failing_flows_has_query(i,   k, path, line, rows, found) {
   for (k = 0; k < 2 && !found; k++) {
-    path = net(i, table (k ? "6" : ""))
-    for (rows = 0; rows < 2000 && !found && (getline line <path) > 0; rows++) {
-      if (table == "tcp" && rows && line !~ / 0A [0-9A-F]+:/) break
-      found = line ~ pattern
-    }
+    path = net(i, k ? "udp6" : "udp")
+    for (rows = 0; rows < 2000 && !found && (getline line <path) > 0; rows++) found = line ~ /:0035 01 /
     close(path)
   }
   return found
+}
+
+# Returns whether a connection is waiting in an accept queue.
+function failing_flows_has_queue(i,   k, count, listeners, word) {
+  for (k = 0; k < 2; k++) {
+    for (count = read_tcp_listeners(net(i, k ? "tcp6" : "tcp"), 2000, listeners); count > 0; count--) {
+      split(listeners[count], word)
+      if (word[5] !~ /:0+$/) return 1
+    }
+  }
+  return 0
 }

@@ -4,6 +4,7 @@
 # nothing. Open vSwitch uses its own conntrack zones, which are skipped.
 
 $0 == "unlisted" || $0 == "sampled" { print }
+NF > 1 && !/^ipv[46] / { print "conntrack: unrecognized output" >"/dev/stderr" }
 /\[UNREPLIED\]/ && !/ zone=[1-9]/ && ($3 == "tcp" && $6 == "SYN_SENT" || $3 == "udp" && / dport=53 /) {
   item_count = 0
   for (i = 6; i <= NF; i++) {

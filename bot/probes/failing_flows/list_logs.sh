@@ -35,7 +35,7 @@ select_logs() { awk -v now="${log_clock#* }" "$SELECT_LOGS"; }
 list_directory() (
   escaped_directory=$1 find_runner=$2 directory_tests=$3
   unescape_path "$escaped_directory"
-  cd -P "$path" && [ "$PWD" = "$path" ] || exit # it may have been replaced with a symlink
+  cd -P "$path" 2>/dev/null && [ "$PWD" = "$path" ] || exit # it may have been replaced with a symlink
   {
     printf '%s\n' "$escaped_directory"
     find_logs "$find_runner" "$directory_tests" .

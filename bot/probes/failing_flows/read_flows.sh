@@ -13,7 +13,7 @@ list_queries() {
 # Arguments: rows.
 check_replies() {
   printf '%s\n' "$1" | awk '$2 == "half-open" && printed++ < 8 { print $4, $6 }' | while read -r peer local_address; do
-    route=$($enter ip -o route get "$peer" from "$local_address")
+    route=$($enter ip -o route get "$peer" from "$local_address" 2>/dev/null)
     set -f
     set -- $($enter ip -o addr show to "$local_address")
     set +f
@@ -31,7 +31,7 @@ check_replies() {
         }
       }
       END { print hop }')
-    case $($enter ip neigh show to "${hop:-$peer}") in *FAILED* | *INCOMPLETE*) echo "unresolved $peer" ;; esac
+    case $($enter ip neigh show to "${hop:-$peer}" 2>/dev/null) in *FAILED* | *INCOMPLETE*) echo "unresolved $peer" ;; esac
   done
 }
 
@@ -112,7 +112,7 @@ read_forwarded() {
         echo "skipped $NETNS_SELF $protocol"
         continue
       }
-      case $(ip -o route get "$from") in local*) continue ;; esac
+      case $(ip -o route get "$from" 2>/dev/null) in local*) continue ;; esac
       inside=$(awk -v wanted="$from" "$FIND_LOCAL" $tables /dev/null)
       echo "unreplied $protocol $to $port $recent $age $from $translated ${inside:-0}"
     done

@@ -52,7 +52,7 @@ read_logs() {
   check_quoting
   log_clock=$(date '+%H:%M:%S %s')
   recent=-0.2
-  find / -maxdepth 0 -mmin "$recent" >/dev/null || recent=-1 # busybox takes only whole minutes
+  find / -maxdepth 0 -mmin "$recent" >/dev/null 2>&1 || recent=-1 # busybox takes only whole minutes
   # Each owner has a reader of their own, so that nobody's files can crowd out or delay those of another.
   logs=$(list_logs | sort -n)
   owners=$(printf '%s\n' "$logs" | awk -v most="$MAX_LOG_OWNERS" '!seen[$1]++ && owners++ < most { print $1 }')
@@ -67,4 +67,4 @@ read_logs() {
     } | summarize_logs
   fi
   wait
-} 2>/dev/null
+}

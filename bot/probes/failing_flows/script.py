@@ -9,7 +9,7 @@ from bot.probes._shared.conntrack import LIST_CONNTRACK
 from bot.probes._shared.flow import HEX_ADDRESS
 from bot.probes._shared.logs import LOG_FUNCTIONS, LOG_VALUES
 from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS
-from bot.probes._shared.text import REPORT_INACCESSIBLE, require_tools
+from bot.probes._shared.text import EXPECT_OUTPUT, REPORT_INACCESSIBLE, require_tools
 from bot.probes._shared.upstream import READ_HAPROXY_LOG
 from bot.probes.failing_flows.phrases import PHRASES, SERVICES
 
@@ -76,6 +76,7 @@ def compose_log_reader(awk_program: str) -> str:
 READ_LOGS = compose_log_reader(FIND_LIMITS) + read_script(__name__, "read_own_log.sh")
 FLOW_FUNCTIONS = (
     require_tools("ss", "awk", "ip")
+    + EXPECT_OUTPUT
     + ADD_HOLDERS
     + read_script(
         __name__,

@@ -11,7 +11,7 @@ select_namespace() {
 # Prints the uptime and the grouped sockets of the selected namespace. Call prepare_unprivileged first.
 # Arguments: "holders", or nothing.
 list_sockets() {
-  listed=$($enter $unprivileged ss -tanoie $states) || return
+  listed=$($enter $unprivileged ss -tanoie $states) && expect_output ss "$listed" '*Recv-Q*' || return
   read -r now _ </proc/uptime
   [ -z "${1:-}" ] || listed=$(printf '%s\n' "$listed" | add_holders)
   echo "look $now"
@@ -44,8 +44,8 @@ listen_for_errors() {
           select_namespace "$namespace" "$namespace_pid"
           started=$((started + 1))
           # a namespace whose process has exited has no traffic left to check
-          { $enter python3 -I -S -c "$LISTEN_FOR_ERRORS" "$namespace" "$symptoms" "$LISTENING_SECONDS" || [ ! -e "/proc/$namespace_pid/net/dev" ] ||
-            echo "skipped $namespace listener"; } &
+          { $enter python3 -I -S -c "$LISTEN_FOR_ERRORS" "$namespace" "$symptoms" "$LISTENING_SECONDS" 2>/dev/null ||
+            [ ! -e "/proc/$namespace_pid/net/dev" ] || echo "skipped $namespace listener"; } &
         fi
         ;;
     esac

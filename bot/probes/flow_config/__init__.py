@@ -19,6 +19,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes
 from bot.probes._shared.flow import ENTER_FLOW, LINK_HEADER, LINK_KIND
 from bot.probes._shared.names import RESOLVE
+from bot.probes._shared.sockets import EXPECT_SS_HEADER
 from bot.probes._shared.text import require_tools
 from bot.probes.resolver import parse_resolv_conf
 
@@ -143,7 +144,12 @@ class FlowConfigFacts(Facts):
     """The FDB entries of VXLAN interfaces; null if there is no such interface, or if they could not all be read."""
 
 
-SCRIPT = ENTER_FLOW + require_tools("ip") + RESOLVE + read_script(__name__, "list.sh", MAX_ROWS=MAX_ROWS)
+SCRIPT = (
+    ENTER_FLOW
+    + require_tools("ip")
+    + RESOLVE
+    + read_script(__name__, "list.sh", EXPECT_SS_HEADER=EXPECT_SS_HEADER, MAX_ROWS=MAX_ROWS)
+)
 
 _ROW_KINDS = frozenset(
     {"family", "link", "address", "route", "rule", "neighbor", "socket", "sysctl", "resolver", "unread", "read", "fdb"}

@@ -21,8 +21,8 @@ case $links in
     fi
     ;;
 esac
-in_namespace ss -tn "-$family" state established 2>/dev/null |
-  awk -v most="$MAX_ROWS" 'NR > most { exit }
+! command -v ss >/dev/null || in_namespace ss -tn "-$family" state established |
+  awk -v most="$MAX_ROWS" "$EXPECT_SS_HEADER"'NR > most { exit }
   NR > 1 {
     sub(/:[0-9]+$/, "", $3)
     if (!seen[$3]++) print $3

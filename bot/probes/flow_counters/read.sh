@@ -7,6 +7,7 @@
 }
 # Run by its path, because the shell of busybox may prefer its own tc, which prints no statistics.
 for tc in /usr/sbin/tc /sbin/tc /usr/bin/tc /bin/tc; do [ ! -x "$tc" ] || break; done
+[ ! "$tc" -ef /bin/busybox ] || tc=
 [ -x "$tc" ] || echo 'no tc'
 in_namespace grep '^Tcp:' /proc/net/snmp
 set -f
@@ -17,10 +18,11 @@ for link in $counted_links; do
   [ -n "$row" ] || continue # for a missing interface, the kernel would load a module of that name
   print_line "$row"
   # Only entries in use count: a packet for a stale one changes its state.
-  neighbors=$(in_namespace ip -o neigh show dev "$link") && print_line "$neighbors" | grep -vE ' STALE *$' |
-    sed -n 's/.* lladdr \([0-9a-f:]*\) .*/neighbor \1/p' | sort -u | head -n 2
+  neighbors=$(in_namespace ip -o neigh show dev "$link") && expect_rows ip "$neighbors" '[0-9a-f]*[.:]*' &&
+    print_line "$neighbors" | grep -vE ' STALE *$' | sed -n 's/.* lladdr \([0-9a-f:]*\) .*/neighbor \1/p' | sort -u | head -n 2
   [ ! -x "$tc" ] || for kind in qdisc class; do
-    in_namespace "$tc" -s "$kind" show dev "$link" | grep -E '^(qdisc|class| Sent) ' | head -n "$MAX_LINES"
+    queues=$(in_namespace "$tc" -s "$kind" show dev "$link") && expect_rows tc "$queues" "*$kind *" &&
+      print_line "$queues" | grep -E '^(qdisc|class| Sent) ' | head -n "$MAX_LINES"
   done
 done
 case $flow_source in *:*) client=[$flow_source] ;; *) client=$flow_source ;; esac

@@ -43,10 +43,12 @@ for _ in 1 2; do
   done)
   { errors=$errors$(receive $((2 * $#)) 2>&1 >&6) && state=answered; } 6>&1
   case $errors in
+    *od:* | *fold:* | *sed:* | *timeout:* | *tr:*) state=failed ;;
     *[Rr]efused*) state=refused ;;
     *'to host'* | *[Uu]nreachable*) state=unreachable ;;
     *'not permitted'*) state=forbidden ;;
+    *dd:*) state=failed ;;
   esac
   [ $state = silent ] || break
 done
-echo "server $server $state"
+if [ $state = failed ]; then printf '%s\n' "$errors" >&2; else echo "server $server $state"; fi

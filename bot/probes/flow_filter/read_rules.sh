@@ -51,7 +51,8 @@ fi
 show_route() { print_line "route $1 $(in_namespace ip -o route get "$@" 2>/dev/null)"; }
 find_ingress
 print_line "flow $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}"
-! in_namespace ip $version rule show 2>/dev/null | grep -q fwmark || echo 'marks'
+routing_rules=$(in_namespace ip $version rule show) && expect_rows ip "$routing_rules" '*[0-9]:*'
+case $routing_rules in *fwmark*) echo marks ;; esac
 routes=$(
   show_route "$flow_to"
   [ -z "$flow_source" ] || show_route "$flow_source"
@@ -68,7 +69,7 @@ show_both_routes() {
   [ -z "$ingress" ] || show_route "$1" from "$flow_source" iif "$ingress"
 }
 for address in "$flow_to" $local_addresses; do show_both_routes "$address"; done
-rules=$(dump_rules 2>/dev/null | select_rules "$flow_to $flow_source $flow_port 127.0.0.1 $local_addresses")
+rules=$(dump_rules | select_rules "$flow_to $flow_source $flow_port 127.0.0.1 $local_addresses")
 printf '%s\n' "$rules" | sed -n 's/^target \([0-9a-f.:]*\)$/\1/p' | head -n "$MAX_ROUTES" | while read -r address; do
   show_both_routes "$address"
 done

@@ -4,6 +4,7 @@
 prepare_unprivileged
 # shellcheck disable=SC2086 # split into words on purpose
 listeners=$(in_namespace $unprivileged ss -tne state listening "sport = :$flow_port") || exit
+expect_output ss "$listeners" '*Recv-Q*' || exit
 proxy_pid=$(printf '%s\n' "$listeners" | add_holders |
   awk "$REMOVE_NAMES"'match($0, / owner:[0-9]+ holders:/) { print substr($0, RSTART + 7, RLENGTH - 16) }' | head -n 1)
 proxy=$([ -z "$proxy_pid" ] || cat "/proc/$proxy_pid/comm")

@@ -29,7 +29,7 @@ print_microseconds() {
 }
 if [ -n "${flow_name:-}" ]; then
   lookup_began=$(print_microseconds)
-  found=$(resolve "$flow_name" timeout "$LOOKUP_SECONDS")
+  found=$(resolve "$flow_name" timeout "$LOOKUP_SECONDS" 2>/dev/null)
   [ -z "$found" ] || echo "dns $(($(print_microseconds) - lookup_began))"
 fi
 prepare_unprivileged

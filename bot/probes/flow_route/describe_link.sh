@@ -15,7 +15,7 @@ word_after() { printf '%s\n' "$2" | awk -v key="$1" '{
 # Prints an interface's details. The alias is left out, because it may contain anything.
 # Arguments: interface.
 show_link() {
-  { in_namespace ip -d -o link show dev "$1" || in_namespace ip -o link show dev "$1"; } |
+  { in_namespace ip -d -o link show dev "$1" 2>/dev/null || in_namespace ip -o link show dev "$1"; } |
     sed -n '1 { s/\\    alias .*//; p; }'
 }
 

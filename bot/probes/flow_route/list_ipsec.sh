@@ -7,10 +7,10 @@ has_module() { [ -d "/sys/module/$1" ] || grep -qs "/$1.ko" "/lib/modules/$(unam
 
 # Prints "policy POLICY" and "esp PEER UDP_PORT". The states contain the keys, so only these two fields are taken.
 list_ipsec() {
-  # `ip xfrm` would load the module.
+  # `ip xfrm` would load the module. It also needs CAP_NET_ADMIN, and the route is worth having without it.
   { has_module esp4 || has_module esp6; } && has_module xfrm_user || return 0
-  in_namespace ip -o xfrm policy list dir out | head -n "$MAX_POLICIES" | sed 's/^/policy /'
-  in_namespace ip -o xfrm state list proto esp | awk -v most="$MAX_POLICIES" '{
+  in_namespace ip -o xfrm policy list dir out 2>/dev/null | head -n "$MAX_POLICIES" | sed 's/^/policy /'
+  in_namespace ip -o xfrm state list proto esp 2>/dev/null | awk -v most="$MAX_POLICIES" '{
     port = 0
     for (i = 5; i < NF; i++) {
       if ($i == "espinudp" && $(i + 3) == "dport") port = $(i + 4)

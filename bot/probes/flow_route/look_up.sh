@@ -65,8 +65,8 @@ print_route() {
 found=
 # Prefer the name, as applications do: the inventory may have another address.
 # A lookup that takes longer than a second is left to flow_dns, which shows what it is waiting for.
-if [ -n "$flow_name" ] && [ -z "$flow_known" ]; then
-  found=$(resolve "$flow_name" timeout 1) || [ $? = 127 ] || exit 125
+if [ -n "$flow_name" ] && [ -z "$flow_known" ] && can_resolve; then
+  found=$(resolve "$flow_name" timeout 1) || exit 125
 fi
 if [ -n "$found" ]; then
   print_line "called $flow_name"
@@ -104,7 +104,7 @@ if [ -z "$flow_source" ]; then
 else
   [ -n "$flow_card" ] || [ "$flow_source" != "$flow_to" ] || flow_card=lo
   find_ingress # or else it is the interface that replies leave by
-  [ -n "$flow_card" ] || flow_card=$(in_namespace ip -o route get "$flow_source" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
+  [ -n "$flow_card" ] || flow_card=$(in_namespace ip -o route get "$flow_source" 2>/dev/null | sed -n 's/.* dev \([^ ]*\).*/\1/p')
   # without a return route the interface is unknown, so only the destination can be looked up
   set -- "$flow_to"
   case $flow_card in
@@ -124,7 +124,7 @@ net=/proc/net
 case $family in 4) table=$net/route ;; *) table=$net/ipv6_route ;; esac
 awk -v table="$table" "$DEFAULT_ROUTES"'
   BEGIN { if (default_routes(table, interfaces, gateways)) print "gateway", gateways[1], interfaces[1] }'
-list_ipsec 2>/dev/null
+list_ipsec
 # an interface that receives router advertisements ignores them while it forwards, unless accept_ra is 2
 advertised='^Icmp6InRouterAdvertisements[[:space:]]+[1-9]'
 [ "$family" = 4 ] || in_namespace grep -rlE "$advertised" /proc/net/dev_snmp6 | while read -r file; do

@@ -19,7 +19,14 @@ from bot.core.visit.units import Bytes, Seconds
 from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
 from bot.probes._shared.conntrack import LIST_CONNTRACK
 from bot.probes._shared.flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address
-from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS, REMOVE_NAMES, parse_group, parse_ip
+from bot.probes._shared.sockets import (
+    ADD_HOLDERS,
+    GROUP_SOCKETS,
+    NORMALIZE_WILDCARDS,
+    REMOVE_NAMES,
+    parse_group,
+    parse_ip,
+)
 from bot.probes._shared.text import parse_number
 
 MAX_IPVS_CONNECTIONS = 20_000
@@ -149,6 +156,7 @@ SCRIPT = (
         MAX_BALANCED=MAX_IPVS_CONNECTIONS,
         HEX_ADDRESS=HEX_ADDRESS,
         GROUP_SOCKETS=GROUP_SOCKETS,
+        NORMALIZE_WILDCARDS=NORMALIZE_WILDCARDS,
     )
     + read_script(__name__, "compare_names.sh", REMOVE_NAMES=REMOVE_NAMES)
 )

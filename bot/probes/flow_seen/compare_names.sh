@@ -30,7 +30,7 @@ read_settings() {
     printf '%s\n' "$2" |
       run_as_nobody 'read -r program; find -H "/etc/$program" -type f -exec grep -hsIv "^[[:space:]]*#" {} +' |
       sed -E "s#$scheme://([A-Za-z0-9.-]+)([/; ]|\$)#\\1:$flow_port #"
-  } 2>/dev/null | head -c 1000000
+  } | head -c 1000000
 }
 
 # Prints the current addresses of the names by which the client may know the destination.

@@ -6,28 +6,31 @@ case $flow_protocol in udp) kind=-lnu ;; *) kind='-nt state listening' ;; esac
 # these variables make ss read UDP sockets from /proc; otherwise it would load udp_diag
 export PROC_NET_UDP=/proc/net/udp PROC_NET_UDP6=/proc/net/udp6
 if [ "$flow_port" != 0 ]; then
-  # old versions of ss lack -H
-  # shellcheck disable=SC2086 # split into words on purpose
-  found=$(in_namespace ss -H $kind "sport = :$flow_port" 2>/dev/null || in_namespace ss $kind "sport = :$flow_port") ||
-    exit
-  printf '%s\n' "$found" | sed -n 's/^ *\([0-9]\)/LISTEN \1/; /:[0-9][0-9]* /s/^/listen /p'
-  case $flow_to in *:*) destination="[$flow_to]" ;; *) destination=$flow_to ;; esac
   prepare_unprivileged
+  # Old versions of ss print the same wildcard for IPv4 that new ones print for a dual-stack socket.
+  for version in 4 6; do
+    [ $version = 4 ] || [ -e /proc/net/if_inet6 ] || continue
+    # shellcheck disable=SC2086 # split into words on purpose
+    found=$(in_namespace $unprivileged ss -$version -e $kind "sport = :$flow_port") &&
+      expect_output ss "$found" '*Recv-Q*' || exit
+    printf '%s\n' "$found" | awk -v ss_family=$version "$NORMALIZE_WILDCARDS"'
+      $1 ~ /^[0-9]+$/ { $0 = "LISTEN " $0 }
+      $4 ~ /:[0-9]+$/ { print "listen", $1, $2, $3, $4, $5 }'
+  done
+  case $flow_to in *:*) destination="[$flow_to]" ;; *) destination=$flow_to ;; esac
   # shellcheck disable=SC2086 # split into words on purpose
   [ "$flow_protocol" = udp ] ||
     in_namespace $unprivileged ss -tanoie exclude time-wait "( sport = :$flow_port or dst $destination:$flow_port )" |
     awk -v count_served=1 "$GROUP_SOCKETS" | grep -E '^(group|served) '
 fi
-! command -v wg >/dev/null ||
+if command -v wg >/dev/null && [ "$(id -u)" = 0 ]; then
   {
     in_namespace wg show all public-key
     in_namespace wg show all allowed-ips
-  } 2>/dev/null |
-  head -n 1000 | sed 's/^/wireguard /'
-! command -v wg >/dev/null || {
+  } | head -n 1000 | sed 's/^/wireguard /'
   in_namespace wg show all endpoints | head -n 1000 | sed 's/^/endpoint /'
   in_namespace wg show all latest-handshakes | head -n 1000 | sed "s/^/handshake $(date +%s) /"
-} 2>/dev/null
+fi
 # tables with a default route that no rule uses, or that rules assign to single forwarded addresses
 case $flow_to in *:*) family=-6 ;; *) family=-4 ;; esac
 [ -z "$flow_source" ] || {
@@ -62,6 +65,7 @@ select_entries() {
     function expand(word) { return tolower(hexadecimal(substr(word, 5))) }
     $0 == "unlisted" { print "untracked the host does not list its conntrack entries; install conntrack" }
     $0 == "sampled" { print "untracked only the beginning of the conntrack table was read; install conntrack" }
+    NF > 1 && !/ src=/ { print "conntrack: unrecognized output" >"/dev/stderr" }
     match($0, / dst=[^ ]+ sport=[^ ]+ dport=[^ ]+ /) && split(substr($0, RSTART + 1, RLENGTH - 2), word, " ") &&
         expand(word[1]) == expand(to) && word[3] == port && $0 ~ "(^| )" protocol " " &&
         printed[/UNREPLIED/ ? 1 : 0]++ < 10 {

@@ -37,6 +37,9 @@ class IdentityFacts(Facts):
     """Number of online CPUs."""
     uid: int
     """Effective user id of the visit; 0 is root."""
+    missing_tools: list[str] = []  # noqa: RUF012 - pydantic copies defaults
+    """The tools among ss, nstat, tc, bridge, ps, systemctl and journalctl that the host lacks. BusyBox's applets do not
+    count. Findings leave out the commands that need them."""
 
 
 GATHER = Gather(
@@ -44,6 +47,7 @@ GATHER = Gather(
         "/proc/sys/kernel/hostname", "/proc/sys/kernel/osrelease", "/proc/sys/kernel/random/boot_id",
         "/proc/sys/kernel/arch", "/proc/self/status", "/proc/self/statm", "/proc/stat", "/etc/os-release",
     ),
+    extra_script=read_script(__name__, "find_missing_tools.sh"),
     skip_pattern="^(intr|softirq) ",
     awk=read_script(__name__, "gather.awk"),
 )  # fmt: skip
@@ -59,12 +63,15 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IdentityFac
     reading = readings[-1]
     values: dict[str, str] = {}
     cpu_count = 0
+    missing_tools = []
     for line in reading.text.splitlines():
         key, _, value = line.partition("=")
         if line.startswith("btime "):
             values["btime"] = line.removeprefix("btime ")
         elif _CPU.match(line):
             cpu_count += 1
+        elif key == "missing":
+            missing_tools.append(sanitize_text(value, 20))
         elif key in _KEYS:
             values[key] = value
         else:
@@ -90,6 +97,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IdentityFac
         page_size=page_size,
         cpus=cpu_count,
         uid=parse_number(values["uid"]),
+        missing_tools=missing_tools,
     )
 
 

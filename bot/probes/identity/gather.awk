@@ -1,4 +1,4 @@
-# Prints the host's name, kernel, distribution, boot id and page size.
+# Prints the host's name, kernel, distribution, boot id, page size and missing tools.
 
 # Prints KEY=VALUE lines, and requests "page" and "machine" if they are missing.
 function identity(   k, path, word, size, page) {
@@ -20,6 +20,7 @@ function identity(   k, path, word, size, page) {
   for (k = 1; k <= ROWS[path]; k++) {
     if (ROW[path, k] ~ /^(ID|PRETTY_NAME|VERSION_ID)=/) say(ROW[path, k])
   }
+  for (k = 1; k <= ROWS["missing-tool"]; k++) say("missing=" ROW["missing-tool", k])
   # the same size in bytes and in pages; it may grow between the two reads
   if (split(ROW["/proc/self/statm", 1], word) && size > 0 && word[1] > 0) {
     for (page = 4096; page * 1.5 < size / word[1]; ) page *= 2

@@ -18,5 +18,5 @@ while [ $# -ge 4 ]; do
   verdict=$($enter sh -c "$JUDGE_USE"'judge_use "$@"' sh "$kind" "$service" "$server") &&
     options=$($enter sh -c "$READ_OPTIONS" sh "$kind" "$service" "$server") &&
     echo "$namespace $kind $service $server $verdict ${options#*, }"
-done
+done 2>/dev/null # a server without a line is unknown
 :

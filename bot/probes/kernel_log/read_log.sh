@@ -8,16 +8,21 @@ check_quoting
 # unformatted and unescaped, it takes half the time; --noescape needs util-linux 2.35
 { dmesg -S -r --noescape || dmesg -S; } 2>/dev/null |
   awk -v source=dmesg -v some=yes -v quoting="$quoting" "$COUNT_MESSAGES" && exit
-{ dmesg || echo "!"; } | awk -v source=dmesg -v quoting="$quoting" "$COUNT_MESSAGES" && exit
+{ dmesg 2>/dev/null || echo "!"; } | awk -v source=dmesg -v quoting="$quoting" "$COUNT_MESSAGES" && exit
 # A container that is denied the log has none of its own. Only the initial network namespace has netdev_max_backlog.
 if [ -e /run/systemd/container ] ||
   { [ -e /proc/sys/net/core/somaxconn ] && [ ! -e /proc/sys/net/core/netdev_max_backlog ]; }; then
   echo container
   exit
 fi
-command -v journalctl >/dev/null || exit 1
+dmesg_error=$(dmesg 2>&1 >/dev/null)
+command -v journalctl >/dev/null || {
+  printf '%s\n' "$dmesg_error" >&2
+  exit 1
+}
 # a journal without kernel messages either does not store them or hides them from this user
 { journalctl -k -b -q --no-pager -o short-monotonic || echo "!"; } |
   awk -v source=journal -v some=yes -v quoting="$quoting" "$COUNT_MESSAGES" && exit
-[ "$(id -u)" = 0 ] || echo "the kernel log cannot be read: permission denied" >&2
+[ "$(id -u)" = 0 ] || dmesg_error='the kernel log cannot be read: permission denied'
+printf '%s\n' "$dmesg_error" >&2
 exit 1

@@ -91,8 +91,10 @@ fi
     [ -n "$nftables" ] || continue
     [ -z "$modern" ] || $modern
     # Listing the whole table takes seconds in a large cluster. Up to 1.35, the names of its chains have the endpoints too.
-    nft list map $family kube-proxy service-ips || continue
-    for map in service-nodeports no-endpoint-services no-endpoint-nodeports; do nft list map $family kube-proxy $map; done
+    nft list map $family kube-proxy service-ips 2>/dev/null || continue
+    for map in service-nodeports no-endpoint-services no-endpoint-nodeports; do
+      nft list map $family kube-proxy $map 2>/dev/null # older versions lack some of them
+    done
     nft list chains $family
   done
-} 2>/dev/null | awk -v most="$MAX_ROWS" "$HEX_ADDRESS$STRIP_COMMENTS$LIST_SERVICES"
+} | awk -v most="$MAX_ROWS" "$HEX_ADDRESS$STRIP_COMMENTS$LIST_SERVICES"

@@ -15,7 +15,7 @@ set -- $(for_each_record left-open echo | awk -v up="$up" -v pause="$PAUSE" '
     }
   }')
 delay=$1
-[ "$delay" = 0.00 ] || sleep "$delay" || sleep "$PAUSE"
+[ "$delay" = 0.00 ] || sleep "$delay" 2>/dev/null || sleep "$PAUSE"
 shift
 read -r up rest </proc/uptime
 list_descriptors "$@" | awk -v up="$up" "$READ_RECORDS"'

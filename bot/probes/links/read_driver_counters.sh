@@ -8,7 +8,7 @@ print_mss_rules() {
   # shellcheck disable=SC2034 # read by other parts of the program: within, families
   families= within=
   find_rule_kinds || echo 'unread listing the legacy tables requires root'
-  rules=$(dump_rules 2>/dev/null)
+  rules=$(dump_rules)
   case $rules in
     *TCPMSS* | *maxseg*) printf '%s\n' "$rules" | select_rules '' 1 ;;
     *) printf '%s\n' "$rules" | grep -E '^(unread|failed) ' ;;
@@ -21,7 +21,7 @@ for name in $PLAN; do
   fi
   command -v ethtool >/dev/null || continue
   directory=/sys/class/net/$name/statistics
-  ethtool -S "$name" | {
+  ethtool -S "$name" 2>/dev/null | {
     buffer_drops=
     while read -r key value; do
       case $key in

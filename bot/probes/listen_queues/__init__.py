@@ -21,6 +21,7 @@ from bot.core.visit.probe import Cost, JoinedFacts, ParseError, PartialFacts, Pr
 from bot.core.visit.units import PerSecond, Seconds
 from bot.probes._shared.owner import Owner, describe_owner
 from bot.probes._shared.server import Server, describe_server, split_server_configs
+from bot.probes._shared.sockets import parse_ip
 from bot.probes._shared.text import (
     explain_inaccessible,
     get_known_facts,
@@ -46,8 +47,9 @@ class Listener(InWorkload):
     """Local port."""
     recv_q: int
     """Connections waiting to be accepted. When this exceeds `send_q`, the queue is full and new ones are dropped."""
-    send_q: int
-    """Limit of the queue: the smaller of the application's backlog and somaxconn at the time of listen()."""
+    send_q: int | None
+    """Limit of the queue: the smaller of the application's backlog and somaxconn at the time of listen().
+    Null on a host without `ss`: /proc/net/tcp has only the length of the queue."""
     inode: int
     """Inode of the socket; 0 if it was not read, because the namespace has no waiting connections and no drops."""
     drops: int | None
@@ -95,8 +97,11 @@ class Listener(InWorkload):
 
     @computed_field
     @property
-    def full(self) -> bool:
-        """Whether the queue is over its limit, or at its limit on a socket that has dropped packets."""
+    def full(self) -> bool | None:
+        """Whether the queue is over its limit, or at its limit on a socket that has dropped packets. Null if
+        connections are waiting and the limit is unknown."""
+        if self.send_q is None:
+            return None if self.recv_q else False
         # A full queue holds one more than its limit, because the kernel compares with ">".
         return self.recv_q > self.send_q or (0 < self.recv_q == self.send_q and self.drops != 0)
 
@@ -277,6 +282,9 @@ def parse_listener(row: str, netns: str = "") -> Listener:
     address, colon, port = endpoint.rpartition(":")
     if not colon or not port.isdecimal():
         raise ParseError(f"expected address:port, got {endpoint[:60]!r}")
+    if send_q == "?" and address.startswith("["):  # /proc does not abbreviate IPv6 addresses
+        address = f"[{parse_ip(address.strip('[]'))}]"
+        endpoint = f"{address}:{port}"
     rest = details[0] if details else ""
     inode_match = _INODE.search(rest)
     drop_matches = _DROPS.findall(rest)
@@ -287,7 +295,7 @@ def parse_listener(row: str, netns: str = "") -> Listener:
         address=sanitize_text(address.replace("[", "").replace("]", ""), 60),
         port=parse_number(port),
         recv_q=parse_number(recv_q),
-        send_q=parse_number(send_q),
+        send_q=None if send_q == "?" else parse_number(send_q),
         inode=int(inode_match[1]) if inode_match else 0,
         drops=int(drop_matches[-1]) if drop_matches else None,
         pid=0,

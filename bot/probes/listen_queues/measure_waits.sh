@@ -5,13 +5,13 @@
 print_wait_times() {
   namespace=$1 pid=$2
   has_record "queue $namespace" || return 0
-  open=$(awk '$1 == "Tcp:" { line = $10 } END { print line }' "/proc/$pid/net/snmp" 2>/dev/null)
+  open=$(awk '$1 == "Tcp:" { line = $10 } END { print line }' "/proc/$pid/net/snmp")
   [ "${open:-0}" -le "$MAX_OPEN_CONNECTIONS" ] || return 0
   read -r now rest </proc/uptime
   for_each_record "queue $namespace" echo | while read -r port first since; do
     # a connection that was not accepted has no inode, and has sent nothing since the handshake
     # shellcheck disable=SC2086,SC2154 # set by other parts of the program: enter, unprivileged
-    $enter $unprivileged ss -tnei state established state close-wait "( sport = :$port )" 2>/dev/null </dev/null |
+    $enter $unprivileged ss -tnei state established state close-wait "( sport = :$port )" </dev/null |
       awk -v port="$port" -v first="$first" -v since="$since" -v now="$now" "$REMOVE_NAMES"'
         # Returns a timer of the current row, or 0.
         function milliseconds_since(timer) {

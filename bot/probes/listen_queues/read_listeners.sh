@@ -3,10 +3,21 @@
 nl='
 '
 
+# Sets $rows without -H and -O, which iproute2 has since 4.7 and 5.2.
+list_with_old_ss() {
+  rows=$($list -tnem state listening) && rows=$(printf '%s\n' "$rows" | awk "$NORMALIZE_WILDCARDS"'{ print }')
+}
+
 # Prints a namespace's listeners. In the mode "brief", their inodes are read only if one has a queue.
 # `state listening`, not `-l`: the latter makes the kernel walk the table of connections, too
 print_listeners() {
   mode=$1 namespace=$2 pid=$3
+  if ! command -v ss >/dev/null; then
+    echo 'ss: not found' >&2 # the limits of the queues are missing
+    echo "in $namespace"
+    awk -v net="/proc/$pid/net" "$LIST_WITHOUT_SS"
+    return
+  fi
   enter="nsenter -t $pid -n"
   [ "$namespace" != "$NETNS_SELF" ] || enter=
   # -e shows the socket's owner, but costs more than everything else
@@ -23,7 +34,7 @@ print_listeners() {
   read -r up rest </proc/uptime
   # shellcheck disable=SC2154 # set by prepare_unprivileged
   list="$enter $unprivileged ss"
-  rows=$($list -HOtnem state listening 2>/dev/null) || rows=$($list -tnem state listening) || {
+  rows=$($list -HOtnem state listening 2>/dev/null) || list_with_old_ss || {
     report_inaccessible "$namespace" "$pid" || exit 1
     return 0
   }
@@ -114,7 +125,8 @@ printf '%s\n' "$listeners"
     inode = substr($0, RSTART + 5, RLENGTH - 5)
     carry("listens " id " " inode)
     queue_column = $1 == "LISTEN" ? 2 : 1
-    if ($queue_column > 0 && $queue_column >= 0.8 * $(queue_column + 1)) carry("queued " id " " inode)
+    limit = $(queue_column + 1)
+    if (limit != "?" && $queue_column > 0 && $queue_column >= 0.8 * limit) carry("queued " id " " inode)
   }
   END {
     carry("looked")

@@ -29,7 +29,7 @@ scan_tables() {
   # shellcheck disable=SC2086 # split into words on purpose
   for line in $(
     unset IFS
-    head -c "$HEAD_BYTES" $paths /dev/null 2>/dev/null
+    head -c "$HEAD_BYTES" $paths /dev/null
   ) '==>  <=='; do
     # shellcheck disable=SC2086 # split into words on purpose
     case $line in

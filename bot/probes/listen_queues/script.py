@@ -1,10 +1,11 @@
 """Builds the shell script of the `listen_queues` probe."""
 
+from bot.core.visit.file_reads import READ_TCP_TABLE
 from bot.core.visit.probe import SAMPLES, Gather
 from bot.core.visit.records import READ_RECORDS, RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.probes._shared.server import PRINT_SERVER_CONFIG
-from bot.probes._shared.sockets import REMOVE_NAMES
+from bot.probes._shared.sockets import NORMALIZE_WILDCARDS, REMOVE_NAMES
 from bot.probes._shared.text import REPORT_INACCESSIBLE, require_tools
 
 MAX_IGNORED_CONNECTIONS = 12
@@ -52,7 +53,7 @@ and LEFT of them still are. ALL are waiting now, the oldest for LONGEST millisec
 
 
 SCRIPT = (
-    require_tools("ss", "awk", "head")
+    require_tools("awk", "head")
     + SCAN_TABLES
     + MEASURE_WAITS
     + REPORT_INACCESSIBLE
@@ -61,6 +62,8 @@ SCRIPT = (
     + read_script(
         __name__,
         "read_listeners.sh",
+        LIST_WITHOUT_SS=READ_TCP_TABLE + read_script(__name__, "list_without_ss.awk", MAX_LISTENERS=10_000),
+        NORMALIZE_WILDCARDS=NORMALIZE_WILDCARDS,
         TLS_PORTS=TLS_PORTS,
         FIRST_ROW_BYTES=FIRST_ROW_BYTES,
         LAST_SAMPLE=SAMPLES,

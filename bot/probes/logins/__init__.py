@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from bot.core.change.traffic import LIST_CONNECTIONS
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Probe, Reading
-from bot.probes._shared.text import require_tools
+from bot.probes._shared.text import EXPECT_OUTPUT, FIND_IP, require_tools
 
 
 class Login(Facts):
@@ -29,7 +29,11 @@ class LoginsFacts(Facts):
     """Those that have a route and are not retransmitting, including netdiag's own."""
 
 
-SCRIPT = f"""{require_tools("ss", "ip")}{LIST_CONNECTIONS}
+SCRIPT = f"""{require_tools("ss")}{FIND_IP}{EXPECT_OUTPUT}{LIST_CONNECTIONS}
+ip() {{ "$ip" "$@"; }}
+# The functions of the change program do not notice whether these tools work.
+expect_output ss "$(ss -tn state listening)" '*Recv-Q*' || exit
+expect_output ip "$(echo 'link show lo' | ip -o -force -batch -)" '*: lo: *' || exit
 connections=$(list_connections) || exit
 look_up_routes "$(printf '%s\\n' "$connections" | grep ' login working ')"
 """

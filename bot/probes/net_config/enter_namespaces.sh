@@ -18,7 +18,7 @@ print_firewall() {
   {
     dump_configured_rules
     echo 'tool none'
-  } 2>/dev/null | head -n "$lines"
+  } | head -n "$lines"
 }
 echo "= in $NETNS_SELF"
 # shellcheck disable=SC2034 # read by $READ: own

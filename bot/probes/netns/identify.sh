@@ -41,7 +41,7 @@ hidden_proc_mounts='^[0-9]+ [^ ]+ [^ ]+ [^ ]+ /proc(/[0-9]+ | .*[ ,]hidepid=)'
 grep -sHE "$STAT_LINES|^[0-9]*:[^:]*:/.| - nsfs |$runtime_mounts|$hidden_proc_mounts|^CapEff:" $files /proc/1/stat \
   /proc/self/mountinfo /proc/self/status
 echo
-[ ! -d /var/log/containers ] || ls -1 /var/log/containers
+[ ! -d /var/log/containers ] || ls -1 /var/log/containers 2>/dev/null
 echo
-[ ! -d /var/log/pods ] || ls -1 /var/log/pods
+[ ! -d /var/log/pods ] || ls -1 /var/log/pods 2>/dev/null
 :

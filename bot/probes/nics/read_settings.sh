@@ -6,8 +6,8 @@ for name in $PLAN; do
   directory=/sys/class/net/$name
   echo "nic $name"
   if command -v ethtool >/dev/null; then
-    ethtool -g "$name" | head -n 30
-    ethtool "$name" | head -n 400
+    ethtool -g "$name" 2>/dev/null | head -n 30
+    ethtool "$name" 2>/dev/null | head -n 400
   fi
   for irq_directory in $directory/device/msi_irqs $directory/device/../msi_irqs; do [ ! -d "$irq_directory" ] || break; done
   irq_count=0

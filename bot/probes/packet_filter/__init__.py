@@ -23,6 +23,7 @@ from bot.core.firewall.rules import UNKNOWN_MATCH, Ruleset, find_owner, find_ser
 from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
 from bot.core.visit.counters import HOST_WIDE, CounterFacts, Increase, Totals, make_item_key
+from bot.core.visit.file_reads import READ_TCP_TABLE
 from bot.core.visit.probe import (
     Cost,
     Facts,
@@ -194,7 +195,7 @@ SCRIPT = (
         __name__,
         "compare_rules.sh",
         PARSE_RULES=READ_RULES,
-        LIST_SERVED=read_script(__name__, "list_served.awk", MAX_GUESTS=50),
+        LIST_SERVED=READ_TCP_TABLE + read_script(__name__, "list_served.awk", MAX_GUESTS=50),
         MAX_TRACKED=5000,
         MAX_TOTALS=MAX_RULE_TOTALS,
     )

@@ -99,13 +99,13 @@ if [ -n "$totals_only" ]; then
 fi
 
 # Prints the entries of the xt_recent lists.
-list_recent() { cat /proc/net/xt_recent/* 2>/dev/null | head -n 1000; }
+list_recent() { cat /proc/net/xt_recent/* | head -n 1000; }
 # The period includes both dumps. On a busy host, a shorter one would make routine denials look more frequent.
 read -r began rest </proc/uptime
-first=$(dump_rules 2>/dev/null)
+first=$(dump_rules)
 recent=$(list_recent)
-sleep 1.5 || sleep 2
-second=$(dump_rules 2>/dev/null)
+sleep 1.5 2>/dev/null || sleep 2
+second=$(dump_rules)
 read -r ended rest </proc/uptime
 # the sources that a `recent` rule saw in between, each with the number of its stored hits
 {
@@ -131,7 +131,7 @@ print_rules_and_exit() {
   exit 0
 }
 # Look up unanswered connections in conntrack. Reading a large table takes minutes on Linux 6.1.
-count=$(cat /proc/sys/net/netfilter/nf_conntrack_count 2>/dev/null) || print_rules_and_exit
+count=$(cat /proc/sys/net/netfilter/nf_conntrack_count) || print_rules_and_exit
 [ -n "$containers" ] && [ "$count" -gt 0 ] && [ "$count" -le "$MAX_TRACKED" ] && [ -r /proc/net/nf_conntrack ] ||
   print_rules_and_exit
 awk -v guests="$containers" -v most="$MAX_TRACKED" '

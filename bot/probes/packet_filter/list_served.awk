@@ -1,13 +1,12 @@
 # Prints the IPv4 and IPv6 addresses and the TCP listeners of the namespaces in `guests`, a list of ids and pids.
 
 # Prints "serves PID ADDRESS:PORT" for the listeners in a TCP table.
-function print_listeners(pid, file,   line, word, rows) {
-  while ((getline line <file) > 0 && rows++ < 50) {
-    split(line, word)
-    if (word[4] == "0A") print "serves", pid, word[2]
-    else if (rows > 1) break # listeners come first
+function print_listeners(pid, file,   count, listeners, row, word) {
+  count = read_tcp_listeners(file, 50, listeners)
+  for (row = 1; row <= count; row++) {
+    split(listeners[row], word)
+    print "serves", pid, word[2]
   }
-  close(file)
 }
 
 # Prints "holds PID ADDRESS" for a namespace's addresses.

@@ -13,7 +13,7 @@ files="$base/ip_local_port_range $base/ip_local_reserved_ports $base/tcp_tw_reus
 # Arguments: the seven fields that ports_range returns.
 count_ports() {
   pid=$1 low_port=$2 high_port=$3 usable_ports=$4
-  cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null |
+  cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" |
     awk -v limits="$pid $low_port $high_port $usable_ports" "$decimal"'
     BEGIN {
       split(limits, limit, " ")

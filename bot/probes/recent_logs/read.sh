@@ -6,7 +6,7 @@ read_logs
 read_centiseconds
 [ -z "$deadline" ] || [ "$centiseconds" -lt "$deadline" ] || echo 'out of time'
 
-# read_logs discards journalctl's errors, so an unreadable journal would pass for one without errors.
+# journalctl prints no error if it times out, or if it may read only the user's own journal.
 if [ -d /run/systemd/system ] && may_read logs >/dev/null; then
   timeout 2 journalctl -q --system -n 1 >/dev/null 2>&1 || echo 'no journal'
 fi

@@ -69,9 +69,17 @@ query_server() {
         result="answered $((elapsed * 10)) $try $flags"
         break
         ;;
+      *od:* | *timeout:*)
+        result=failed
+        break
+        ;;
     esac
     [ $try != 1 ] || query_fallback_names "$server" &
   done 2>/dev/null
+  [ "$result" != failed ] || {
+    printf '%s\n' "$response" >&2
+    return
+  }
   case $result in answered*[25]) query_fallback_names "$server" ;; esac
   wait
   echo "asked $server $result"

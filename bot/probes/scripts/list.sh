@@ -20,4 +20,4 @@ on_script() {
 }
 
 set -f
-read_declarations scripts || printf 'error %s\n' "$problem"
+read_declarations scripts 2>/dev/null || printf 'error %s\n' "$problem"

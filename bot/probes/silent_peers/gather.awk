@@ -39,9 +39,9 @@ function silent_peers_read_table(i, name, is_large,   path, command, line, read_
     if (line !~ / 0[128] [0-9A-F]+:[0-9A-F]+ 0[14]:/) continue
     split(line, word)
     split(word[6], part, ":")
-    tries = part[1] == "01" ? silent_peers_hex(word[7]) : word[9] + 0
+    tries = part[1] == "01" ? parse_table_number(word[7]) : word[9] + 0
     if (!tries) continue
-    age = silent_peers_age(part[1], tries, word[13], silent_peers_hex(part[2]))
+    age = silent_peers_age(part[1], tries, word[13], parse_table_number(part[2]))
     is_inbound = substr(word[2], length(word[2]) - 3) in listening_ports
     port_at = length(word[3]) - 3
     server_end = is_inbound ? word[2] : word[3]
@@ -55,7 +55,7 @@ function silent_peers_read_table(i, name, is_large,   path, command, line, read_
     } else {
       silent_peers_open[key]++
       split(word[5], part, ":")
-      silent_peers_bytes[key] += silent_peers_hex(part[1])
+      silent_peers_bytes[key] += parse_table_number(part[1])
     }
     if (age > silent_peers_age_of[key]) {
       silent_peers_age_of[key] = age
@@ -83,25 +83,6 @@ function silent_peers_age(timer, tries, rto, remaining,   retry_delay, k, age) {
   return age > remaining ? age - remaining : 0
 }
 
-# Returns the value of a hexadecimal number.
-function silent_peers_hex(text,   k, value) {
-  for (k = 1; k <= length(text); k++) value = value * 16 + index("0123456789ABCDEF", substr(text, k, 1)) - 1
-  return value + 0
-}
-
-# Returns the usual notation of an address whose words are in host byte order.
-function silent_peers_address(text,   k, word, ipv6_text) {
-  sub(/^0000000000000000FFFF0000/, "", text)
-  for (k = 1; k < length(text); k += 8) {
-    word = substr(text, k, 8)
-    word = substr(word, 7) substr(word, 5, 2) substr(word, 3, 2) substr(word, 1, 2)
-    ipv6_text = ipv6_text (k > 1 ? ":" : "") substr(word, 1, 4) ":" substr(word, 5)
-  }
-  if (length(text) > 8) return ipv6_text
-  for (k = 1; k < 8; k += 2) text = text (k > 1 ? "." : " ") silent_peers_hex(substr(word, k, 2))
-  return substr(text, 10)
-}
-
 # Prints the groups of clients (1) or of servers (0).
 function silent_peers_print(clients,   k, key, word, local_end) {
   for (k = 1; k <= silent_peers_keys; k++) {
@@ -113,9 +94,9 @@ function silent_peers_print(clients,   k, key, word, local_end) {
     }
     split(key, word, " ")
     split(silent_peers_local[key], local_end, ":")
-    say(sprintf("peer %s %s %d %d %d %d %.0f %d %.0f %s %d", word[1], silent_peers_address(word[2]), \
-      silent_peers_hex(word[3]), clients, silent_peers_open[key], silent_peers_connects[key], silent_peers_bytes[key], \
-      silent_peers_tries[key], silent_peers_age_of[key], silent_peers_address(local_end[1]),
-      silent_peers_hex(local_end[2])))
+    say(sprintf("peer %s %s %d %d %d %d %.0f %d %.0f %s %d", word[1], parse_table_address(word[2]), \
+      parse_table_number(word[3]), clients, silent_peers_open[key], silent_peers_connects[key], silent_peers_bytes[key], \
+      silent_peers_tries[key], silent_peers_age_of[key], parse_table_address(local_end[1]),
+      parse_table_number(local_end[2])))
   }
 }

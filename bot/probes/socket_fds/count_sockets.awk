@@ -149,7 +149,6 @@ function read_tcp(id, listeners_only,   pid, command) {
 # Loads the output of an ss command into `state`, and returns the number of sockets. ss omits the state if `only` one is
 # listed.
 function list_tcp(command, only,   inode, socket_state, rows, address, closing) {
-  command = command " 2>/dev/null"
   while ((command | getline) > 0) {
     if (/^[ \t]/) {
       if (socket_state == "CLOSE-WAIT") age[inode] = value_of(" lastack:")
@@ -188,7 +187,6 @@ function read_age(pid, inode,   word, command, max_age) {
   if (inode in age || !(netns[pid] in crowded)) return age[inode] + 0
   split(state[inode], word)
   command = crowded[netns[pid]] " -tni state close-wait sport = :" word[2] " dport = :" port_of(peer[inode])
-  command = command " 2>/dev/null"
   while ((command | getline) > 0) {
     if (value_of(" lastack:") + 0 > max_age + 0) max_age = value_of(" lastack:")
   }

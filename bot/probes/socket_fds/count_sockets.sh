@@ -26,5 +26,5 @@ done
 [ -n "$files" ] || exit 0
 grep -sHE "$STAT_LINES"'|^(Max open files|0:|[0-9]+:[^:]*(name=systemd|memory|pids|cpu))' $files
 echo
-[ -z "$links" ] || ls -ldn $links 2>/dev/null
+[ -z "$links" ] || ls -ldn $links
 :

@@ -48,6 +48,7 @@ case $PLAN in
         print "cut"
         next
       }
+      NF > 1 && !/^ipv[46] / { print "conntrack: unrecognized output" >"/dev/stderr" }
       { tracked_flows_row($0, short, long, hint, flow_count, unreplied, idle, source) }
       END {
         if (NR == most) print "cut"
@@ -74,4 +75,4 @@ for word in $PLAN; do
 done
 echo rules
 find_rule_kinds || echo 'unread listing the legacy tables requires root'
-dump_rules 2>/dev/null | select_rules "$wanted"
+dump_rules | select_rules "$wanted"

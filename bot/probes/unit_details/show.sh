@@ -91,6 +91,6 @@ for name in $unit_names; do
   else
     show_init_script "$name"
   fi
-  [ -z "$name" ] || show_server "$name"
+  [ -z "$name" ] || show_server "$name" 2>/dev/null
   echo
 done

@@ -8,7 +8,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._shared.sockets import ADD_HOLDERS, REMOVE_KEYS, REMOVE_NAMES
-from bot.probes._shared.text import require_tools
+from bot.probes._shared.text import EXPECT_OUTPUT, require_tools
 
 _ROW = re.compile(r"([0-9]{1,10}) ([0-9]{1,10}) ([0-9]{1,10}) ([A-Za-z0-9._?-]{1,64})")
 
@@ -36,6 +36,7 @@ class UnreadSocketsFacts(Facts):
 _GROUP_UNREAD = REMOVE_KEYS + REMOVE_NAMES + read_script(__name__, "group.awk", MIN_UNREAD_SECONDS=3)
 SCRIPT = (
     require_tools("ss", "awk")
+    + EXPECT_OUTPUT
     + UNPRIVILEGED
     + ADD_HOLDERS
     + read_script(__name__, "list.sh", GROUP_UNREAD=_GROUP_UNREAD, MAX_PROCESSES=10)

@@ -2,7 +2,7 @@
 # shellcheck disable=SC2086,SC2154 # fixed words, set by prepare_unprivileged
 
 # Finding the owners means listing the descriptors of every process, so the queues are checked first.
-queues=$(ss -tn state established state close-wait) || exit
+queues=$(ss -tn state established state close-wait) && expect_output ss "$queues" '*Recv-Q*' || exit
 printf '%s\n' "$queues" | grep -qE '^[A-Z-]+ +([2-9]|[0-9]{2,}) ' || exit 0
 prepare_unprivileged
 $unprivileged ss -tnie state established state close-wait | add_holders | awk "$GROUP_UNREAD" |

@@ -91,7 +91,9 @@ def readings(argv: Sequence[str], *probes: Probe[OutputFacts]):
 
 FAILING_SCRIPTS = {
     "missing tool": ("no_such_tool_here", "no_such_tool_here: not found"),
-    "missing tool, told by ourselves": ("echo 'ss: not found' >&2; exit 127", "ss: not found"),
+    "missing tool, told by ourselves": ("echo 'ps: not found' >&2; exit 127", "ps: not found"),
+    "missing iproute2": ("echo 'ss: not found' >&2; exit 127", "ss: not found (install the package iproute2)"),
+    "rejected option": ("printf 'ps: no option -x\\nUsage: ps\\n  -a\\n' >&2; exit 2", "ps: no option -x"),
     "failure with words": ("echo half; echo 'permission denied' >&2; exit 3", "permission denied"),
     "failure without words": ("exit 7", "exit status 7"),
     "a tool that never ends": ("echo begun; sleep 30", "timed out after 1 s"),
