@@ -87,16 +87,28 @@ class Netdiag:
                 self.install_gate(machine)
             else:
                 machine.sh(CREATE_LOGIN, stdin=keys)
-            other_hosts_lines = f"$(grep -v ' {machine.name}$' /etc/hosts)"
-            self.controller.sh(f'echo "{other_hosts_lines}\n{machine.address} {machine.name}" >/etc/hosts')
+            self._add_to_hosts_file(machine)
         names = [machine.name for machine in machines]
-        options = ["--user=netdiag", f"--people={','.join(self.people)}", "--accept-new-host-keys", "--yes"]
+        options = ["--user=netdiag", *self._list_init_options()]
         result = self.cli("init", *names, *options, *["--gate"] * gate)
         if gate:
             # The team's own keys are authorized, so that each of them can use this installation.
             self.controller.sh(f"sed -i '/^  key: /d' {self.directory}/inventory/hosts.yaml")
             result = self.cli("init", "--yes")
         assert result.status == 0, result.stdout + result.stderr
+
+    def add_as_root(self, machine: Machine) -> Result:
+        """Like `add`, for a machine without sudo. Returns the result of `netdiag init`."""
+        machine.sh("cat >>~/.ssh/authorized_keys", stdin=self.controller.sh("cat /home/*/.ssh/id_ed25519.pub") + "\n")
+        self._add_to_hosts_file(machine)
+        return self.cli("init", machine.name, "--user=root", *self._list_init_options())
+
+    def _add_to_hosts_file(self, machine: Machine) -> None:
+        other_hosts_lines = f"$(grep -v ' {machine.name}$' /etc/hosts)"
+        self.controller.sh(f'echo "{other_hosts_lines}\n{machine.address} {machine.name}" >/etc/hosts')
+
+    def _list_init_options(self) -> list[str]:
+        return [f"--people={','.join(self.people)}", "--accept-new-host-keys", "--yes"]
 
     def write_installer(self, *options: str) -> str:
         """The gate's installer for the keys of the whole team."""

@@ -13,7 +13,7 @@ from tests.machines.network import DNS_SERVER, GATEWAY, Network, remove_cgroup, 
 from tests.machines.roots import get_root_filesystem
 
 REBOOT_STATUS = 133
-ENVIRONMENT = ("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin", "HOME=/root", "LANG=C.UTF-8")
+ENVIRONMENT = ("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LANG=C.UTF-8")
 DROP_CAPABILITIES = ("setpriv", "--bounding-set=-sys_module,-sys_time,-sys_rawio,-syslog")
 """nsenter keeps the capabilities that nspawn drops, such as setting this computer's clock."""
 SERVERS = "nginx haproxy php*-fpm postgresql redis-server keepalived ipvsadm fail2ban"
@@ -34,7 +34,7 @@ CONFIGURE_UNITS = """
 printf '[Match]\\nName=host0\\n[Network]\\nAddress={address}/24\\nGateway={gateway}\\nDNS={dns}\\n' \\
     >systemd/network/10-lan.network
 cd systemd/system/multi-user.target.wants
-ln -sf /lib/systemd/system/systemd-networkd.service .
+ln -sf /lib/systemd/system/systemd-networkd.service /lib/systemd/system/systemd-resolved.service .
 for unit in {servers}; do rm -f $unit.service; done
 ln -sf /dev/null ../apparmor.service  # it would load profiles into the shared kernel
 """
@@ -57,6 +57,11 @@ class Result:
 class Machine:
     """As a context manager it boots on entry and is discarded on exit."""
 
+    shell = "bash"
+    configure_script = CONFIGURE_UNITS
+    readiness_script = "systemctl is-system-running --wait | grep -qxE 'running|degraded'; ip route | grep -q default"
+    init_cgroup = "payload/init.scope"
+
     def __init__(
         self, network: Network, name: str, release: str, *, address: str = "", options: Sequence[str] = ()
     ) -> None:
@@ -70,11 +75,11 @@ class Machine:
     def __enter__(self) -> "Machine":
         values = {
             "place": self._directory,
-            "lower": shlex.quote(str(get_root_filesystem(self.release))),
+            "lower": shlex.quote(str(self._get_root())),
             "name": self.name,
         }
         values |= {"address": self.address, "gateway": GATEWAY, "dns": DNS_SERVER, "servers": SERVERS}
-        self.network.sh((MOUNT_OVERLAY + CONFIGURE_UNITS).format(**values))
+        self.network.sh((MOUNT_OVERLAY + self.configure_script).format(**values))
         self._boot()
         return self
 
@@ -87,7 +92,7 @@ class Machine:
     def run(self, script: str, *, user: str = "root", stdin: str = "", within: float = 120) -> Result:
         """Run a script with `bash -e`, without SSH. Start background processes with `systemd-run`."""
         runuser_prefix = [] if user == "root" else ["runuser", "-u", user, "--"]
-        argv = self._enter(["env", "-i", *ENVIRONMENT, *runuser_prefix, "bash", "-ec", textwrap.dedent(script)])
+        argv = self._enter(["env", "-i", *ENVIRONMENT, *runuser_prefix, self.shell, "-ec", textwrap.dedent(script)])
         result = subprocess.run(argv, input=stdin, capture_output=True, text=True, timeout=within, check=False)
         return Result(result.returncode, result.stdout, result.stderr)
 
@@ -112,6 +117,9 @@ class Machine:
         status = self._wait_for_exit()
         assert status == REBOOT_STATUS, f"{self.name} exited with {status} instead of rebooting"
         self._boot()
+
+    def _get_root(self) -> Path:
+        return get_root_filesystem(self.release)
 
     def _enter(self, argv: Sequence[str]) -> list[str]:
         """The command that runs `argv` on the machine as root."""
@@ -154,10 +162,7 @@ class Machine:
 
     def _is_up(self) -> bool:
         assert self._supervisor.poll() is None, self.network.sh(f"tail -n 20 {self._directory}/console")
-        readiness_script = (
-            "systemctl is-system-running --wait | grep -qxE 'running|degraded'; ip route | grep -q default"
-        )
-        return bool(self._init_pid()) and self.run(readiness_script).status == 0
+        return bool(self._init_pid()) and self.run(self.readiness_script).status == 0
 
     def _wait_for_exit(self) -> int:
         status = self._supervisor.wait(120)
@@ -168,7 +173,7 @@ class Machine:
         return status
 
     def _init_scope(self) -> Path:
-        return self.network.cgroups(self.name)[0] / "payload/init.scope"
+        return self.network.cgroups(self.name)[0] / self.init_cgroup
 
     def _init_pid(self) -> int | None:
         procs_file = self._init_scope() / "cgroup.procs"

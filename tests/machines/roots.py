@@ -27,6 +27,8 @@ MMDEBSTRAP_OPTIONS = (
 )
 RECIPES = {
     **{release: (suite, PACKAGES) for release, suite in RELEASES.items()},
+    # Before Debian 12, systemd-resolved is part of the package systemd.
+    "debian11": ("bullseye", (*(name for name in BASE_PACKAGES if name != "systemd-resolved"), "sudo", "openssl")),
     "debian13-firewalld": ("trixie", (*BASE_PACKAGES, "sudo", "firewalld", "nftables")),
     "debian13-rust": ("trixie", (*BASE_PACKAGES, "sudo", "rust-coreutils", "sudo-rs")),
 }
@@ -68,6 +70,14 @@ def get_root_filesystem(release: str) -> Path:
         subprocess.run(["sh", "-ec", post_build_script, "sh", target], check=True)
 
     return build_cached(release, " ".join(options) + post_build_script, build)
+
+
+def get_python36() -> Path:
+    """The prefix of conda-forge's Python 3.6, the version of RHEL 8."""
+    command = ["micromamba", "create", "-qy", "--override-channels", "-c", "conda-forge", "python=3.6"]
+    return build_cached(
+        "python36", " ".join(command), lambda target: subprocess.run([*command, "-p", target], check=True)
+    )
 
 
 def remove_tree(path: Path) -> None:

@@ -11,6 +11,11 @@ __all__ = ["pair"]
 STALL = 'pid=$(cat /run/vrrp.pid); kill -STOP "$pid"; sleep 5; kill -CONT "$pid"; sleep 2'
 RELOAD = "systemctl reload keepalived; sleep 2"
 
+JOURNALCTL_219 = """#!/bin/sh
+case " $* " in *short-unix*) echo "Unknown output format 'short-unix'." >&2; exit 1 ;; esac
+exec journalctl.real "$@"
+"""
+
 
 def test_realtime_priority_survives_a_reload_and_needs_the_named_line_for_a_restart(
     machine: Machine, netdiag: Netdiag
@@ -86,3 +91,16 @@ def test_a_preempt_delay_keeps_the_address_away_from_a_flapping_check(pair: Pair
         router.sh(f"sed -i '/state BACKUP/a {line}' {CONFIG}; {RELOAD}")
     pair.master.sh(flap)
     assert pair.stays_on(pair.backup)
+
+
+def test_a_flapping_address_is_found_with_the_journalctl_of_rhel_7(pair: Pair) -> None:
+    pair.backup.sh("mv /usr/bin/journalctl /usr/bin/journalctl.real")
+    pair.backup.write("/usr/bin/journalctl", JOURNALCTL_219)
+    pair.backup.sh("chmod +x /usr/bin/journalctl")
+    for _ in range(3):
+        pair.backup.sh(DROP_VRRP % "input")
+        pair.backup.wait_until(HAS_VIP)
+        pair.backup.sh("nft delete table inet test")
+        pair.backup.wait_until(f"! {HAS_VIP}")
+    findings = pair.netdiag.diagnose(pair.backup, "vrrp")["findings"]
+    assert "vrrp-flapping" in {finding["id"] for finding in findings}
