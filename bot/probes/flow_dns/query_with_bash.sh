@@ -47,7 +47,8 @@ for _ in 1 2; do
     *[Rr]efused*) state=refused ;;
     *'to host'* | *[Uu]nreachable*) state=unreachable ;;
     *'not permitted'*) state=forbidden ;;
-    *dd:*) state=failed ;;
+    *'Permission denied'*) ;; # ICMPv6 "administratively prohibited"
+    *'dd: '[!w]*) state=failed ;; # but not its warning about a partial read
   esac
   [ $state = silent ] || break
 done

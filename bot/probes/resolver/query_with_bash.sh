@@ -69,6 +69,7 @@ query_server() {
         result="answered $((elapsed * 10)) $try $flags"
         break
         ;;
+      *'Permission denied'*) ;; # ICMPv6 "administratively prohibited"
       *od:* | *timeout:*)
         result=failed
         break
