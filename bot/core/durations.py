@@ -62,6 +62,15 @@ def format_duration(seconds: float) -> str:
     return f"{amount} {unit_name}"
 
 
+def format_milliseconds(milliseconds: float) -> str:
+    """`0.3 ms`, `48 ms`, `2.0 s`."""
+    if round(milliseconds) >= 1000:  # noqa: PLR2004 - milliseconds per second
+        return f"{milliseconds / 1000:.1f} s"
+    if milliseconds >= 1:
+        return f"{milliseconds:.0f} ms"
+    return f"{max(milliseconds, 0.1):.1f} ms"
+
+
 def format_exact_duration(seconds: int) -> str:
     """A configured duration, exactly: `45 s`, `90 min`, `2 h`."""
     for unit_seconds, unit in ((HOUR, "h"), (MINUTE, "min")):

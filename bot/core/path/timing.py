@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from bot.core.durations import format_milliseconds
 from bot.core.path.answer import PathRequest
 
 NOTABLE_MS = 500
@@ -15,15 +16,6 @@ class Phase(NamedTuple):
     text: str
     is_notable: bool
     """Whether the request failed in this phase, or else spent the most time in it."""
-
-
-def format_milliseconds(milliseconds: float) -> str:
-    """`0.3 ms`, `48 ms`, `2.0 s`."""
-    if round(milliseconds) >= 1000:  # noqa: PLR2004 - milliseconds per second
-        return f"{milliseconds / 1000:.1f} s"
-    if milliseconds >= 1:
-        return f"{milliseconds:.0f} ms"
-    return f"{max(milliseconds, 0.1):.1f} ms"
 
 
 def list_phases(request: PathRequest) -> Sequence[Phase]:

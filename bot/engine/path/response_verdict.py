@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from shlex import quote
 from statistics import median_high
 
+from bot.core.durations import format_milliseconds
 from bot.core.path.answer import PathRequest, PathStatus, Side
 from bot.core.path.question import PathQuestion, is_address
-from bot.core.path.timing import format_milliseconds
 from bot.core.path.verdict import SLOW_MS
 from bot.core.report.report import ManualStep
 from bot.core.text import format_count

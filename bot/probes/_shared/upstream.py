@@ -2,7 +2,7 @@
 
 from enum import StrEnum
 
-from bot.core.path.timing import format_milliseconds
+from bot.core.durations import format_milliseconds
 from bot.core.visit.scripts import read_script
 
 READ_HAPROXY_LOG = read_script(__name__, "upstream.read_haproxy_log.awk")
