@@ -24,6 +24,8 @@ is_failure() {
     *find:*'No such file'* | *stat:*'No such file'*) ;;
     # iproute2 says this about an interface that has vanished, an empty table, or a name that it cannot look up.
     'Cannot find device'* | *' does not exist'* | 'Dump '* | *'Peer netns reference'* | *cgroup2*) ;;
+    # A kernel without policy routing has no rules.
+    *'Rule family not supported'*) ;;
     # nslookup reports a name without an address in this way.
     nslookup:*) ;;
     *) return 0 ;;
