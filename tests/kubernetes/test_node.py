@@ -102,7 +102,7 @@ def asymmetric_client(cluster: Cluster) -> Iterator[None]:
         "sh", "-ec", f"""ip link add back up type veth peer name eth1 netns {cluster.node_init}
         ip address add 10.89.0.1/24 dev back; ip address add 10.99.0.1/32 dev back
         sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.back.rp_filter=0 net.ipv4.conf.br0.arp_announce=2
-        ip route add {node} dev br0 src 10.99.0.1 table 99; ip rule add dport {port} table 99""",
+        ip route replace {node} dev br0 src 10.99.0.1 table 99; ip rule add dport {port} table 99""",
     )  # fmt: skip
     cluster.run_on(
         "node-1",
