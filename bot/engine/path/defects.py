@@ -18,7 +18,7 @@ from bot.engine.path.link_defects import LocatedDefect, find_link_defects
 from bot.engine.path.network_path import RouteStep
 from bot.engine.path.overlay_defects import find_node_route_defects, find_tunnel_defects
 from bot.engine.path.owners import AddressOwners, NamespaceRef
-from bot.engine.path.route_defects import find_missing_route, find_route_defects
+from bot.engine.path.route_defects import check_sysctls, find_missing_route, find_route_defects
 from bot.engine.path.routers import DAEMON_PROTOCOLS
 from bot.engine.path.routing_daemons import find_daemon_defect
 from bot.probes.flow_route import Defect, FlowRouteFacts
@@ -80,16 +80,20 @@ async def _find_missing_route(
     return [daemon_defect] if node_defect else [*missing_routes, daemon_defect]
 
 
-async def add_daemon_defect(
+async def add_late_route_defect(
     inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop], attempts: Attempts
 ) -> list[InspectedHop]:
-    """Explain the missing route of a hop that was found after `add_defects`, as one on the return path is."""
+    """Explain the failed route lookup of a hop that was found after `add_defects`, as one on the return path is."""
     culprit, cause = find_cause([hop.result for hop in hops])
     hop = next((hop for hop in hops if hop.result is culprit), None)
     route = hop.facts("flow_route", FlowRouteFacts) if hop else None
     if hop is None or cause is None or route is None or cause.id != PathFindingId.NO_ROUTE or route.defects:
         return list(hops)
     layout = await read_layout(inspector, search, (hop.namespace for hop in hops), route.to)
+    if config := layout.configs.get(hop.namespace):
+        leg = Leg(hop.namespace, route.to, route.forth, route.source, route.card)
+        if sysctl_defects := [(hop.namespace, defect) for defect in check_sysctls(config, leg)]:
+            return await attach_defects(inspector, hops, sysctl_defects, attempts)
     defect = await find_daemon_defect(inspector, search, layout, hop.namespace, route.to)
     if defect is None or defect[1].kind is DefectKind.NO_ROUTE:
         return list(hops)

@@ -21,7 +21,7 @@ from bot.engine.path.compare import (
 )
 from bot.engine.path.container_defects import find_container_defects, follow_proxy, may_be_proxy
 from bot.engine.path.dataplane import stop_at_dataplane
-from bot.engine.path.defects import add_daemon_defect, add_defects, attach_defects
+from bot.engine.path.defects import add_defects, add_late_route_defect, attach_defects
 from bot.engine.path.dns_answers import compare_answers
 from bot.engine.path.duplicates import find_duplicates, has_unexpected_mac
 from bot.engine.path.hops import NOT_REQUESTED, Attempts, InspectedHop, find_certain_cause, list_results, read_outcome
@@ -103,7 +103,7 @@ async def investigate(
         hops = await attach_defects(inspector, hops, defects, attempts)
     if _needs_more_evidence(hops):
         hops = _add_failing_hops(hops, await inspect_side_paths(inspector, search, hops, attempts))
-        hops = await add_daemon_defect(inspector, search, hops, attempts)
+        hops = await add_late_route_defect(inspector, search, hops, attempts)
     if may_send_burst and find_certain_cause(hops) is None:
         hops = [*hops, *await inspect_hypervisors(inspector, search, hops, attempts)]
     if sample or not _is_masqueraded(hops):  # behind SNAT, another origin can only add an observation

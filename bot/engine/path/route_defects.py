@@ -24,7 +24,7 @@ def find_route_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[Locate
     legs = [*survey.legs, *(reply for leg in survey.legs for reply in _list_arp_replies(layout, leg))]
     for leg in legs:
         if config := layout.configs.get(leg.namespace):
-            defects = [*_check_routes(layout, config, leg), *_check_sysctls(config, leg)]
+            defects = [*_check_routes(layout, config, leg), *check_sysctls(config, leg)]
             yield from ((leg.namespace, defect) for defect in defects)
             yield from _check_tunnel(layout, leg, survey.legs)
 
@@ -149,7 +149,7 @@ def _describe_route(route: ConfiguredRoute) -> str:
     return f"route {network}{table}{protocol}"
 
 
-def _check_sysctls(config: FlowConfigFacts, leg: Leg) -> Iterator[Defect]:
+def check_sysctls(config: FlowConfigFacts, leg: Leg) -> Iterator[Defect]:
     def report(path: str, expected: str, effect: str) -> Defect:
         actual = config.sysctls[path]
         key = f"net/{path}".translate(str.maketrans("/.", "./"))  # as in sysctl(8), for a VLAN such as eth0.10

@@ -92,6 +92,10 @@ FAULTS = {
     "a server that has no route back": Scenario(
         "server", [SERVE, "server: ip route del default", GET], "unroutable", "path-answers-refused"
     ),
+    "a router that does not forward the replies": Scenario(
+        "server", [SERVE, "router: echo 0 >/proc/sys/net/ipv4/conf/wan/forwarding", GET],
+        "half-open", "path-sysctl-blocks",
+    ),
     "a subnet that hides the client": Scenario(
         "server",
         [SERVE, BRIDGE, "server: ip addr add 10.66.1.99/24 dev br0", GET],
