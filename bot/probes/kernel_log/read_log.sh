@@ -23,6 +23,6 @@ command -v journalctl >/dev/null || {
 # a journal without kernel messages either does not store them or hides them from this user
 { journalctl -k -b -q --no-pager -o short-monotonic || echo "!"; } |
   awk -v source=journal -v some=yes -v quoting="$quoting" "$COUNT_MESSAGES" && exit
-[ "$(id -u)" = 0 ] || dmesg_error='the kernel log cannot be read: permission denied'
 printf '%s\n' "$dmesg_error" >&2
+[ "$(id -u)" = 0 ] || echo "the kernel log cannot be read: permission denied" >&2
 exit 1
