@@ -25,6 +25,7 @@ ACCEPTED = {
     (2086, "${line##*) }"): "splits /proc/PID/stat after the name, where it has only numbers",
     (2086, '${found#*"$2":}'): "splits the output of ethtool to get its first word",
     (2086, "$timeouts"): "three numbers",
+    (2254, "$3"): "a pattern; the directive in its file is not part of the loaded script",
     (2034, "ran"): "names a column that is skipped",
     (2034, "slices"): "names a column that is skipped",
     (2034, "pages"): "read by a condition that is passed as a string",

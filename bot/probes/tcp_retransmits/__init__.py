@@ -15,6 +15,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes
 from bot.probes._shared.sockets import REMOVE_KEYS
 from bot.probes._shared.text import (
+    EXPECT_OUTPUT,
     REPORT_INACCESSIBLE,
     InNamespace,
     explain_inaccessible,
@@ -89,6 +90,7 @@ GATHER = Gather((), awk=read_script(__name__, "gather.awk"))
 
 SCRIPT = (
     require_tools("ss", "awk")
+    + EXPECT_OUTPUT
     + REPORT_INACCESSIBLE
     + read_script(__name__, "find_connections.sh", MAX_SHOWN=MAX_LISTED, PARSE_SOCKETS=_PARSE_SOCKETS)
 )

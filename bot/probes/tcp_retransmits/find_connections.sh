@@ -27,10 +27,12 @@ while [ $# -ge 2 ]; do
   namespace=$1 pid=$2
   enter="nsenter -t $pid -n"
   [ "$namespace" != "$NETNS_SELF" ] || enter=
-  rows=$($enter ss -tino state connected) || {
+  if rows=$($enter ss -tino state connected); then
+    expect_output ss "$rows" '*Recv-Q*' || exit
+  else
     report_inaccessible "$namespace" "$pid" || exit 1
     rows=
-  }
+  fi
   rows=$(printf '%s\n' "$rows" | awk -v id="$namespace" -v shown="$MAX_SHOWN" "$PARSE_SOCKETS")
   printf '%s\n' "$rows"
   # established, with at least three retransmissions and more than one segment queued
