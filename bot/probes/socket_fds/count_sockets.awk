@@ -148,8 +148,10 @@ function read_tcp(id, listeners_only,   pid, command) {
 
 # Loads the output of an ss command into `state`, and returns the number of sockets. ss omits the state if `only` one is
 # listed.
-function list_tcp(command, only,   inode, socket_state, rows, address, closing) {
+function list_tcp(command, only,   inode, socket_state, rows, address, closing, lines, has_header) {
   while ((command | getline) > 0) {
+    lines++
+    if (!has_header) has_header = /Recv-Q/ # TCP-MD5 keys can precede it
     if (/^[ \t]/) {
       if (socket_state == "CLOSE-WAIT") age[inode] = value_of(" lastack:")
       continue
@@ -173,6 +175,7 @@ function list_tcp(command, only,   inode, socket_state, rows, address, closing) 
     }
   }
   close(command)
+  if (lines && !has_header) print "ss: unrecognized output" >"/dev/stderr"
   return rows
 }
 
