@@ -12,6 +12,7 @@ from tests.e2e.conftest import Demo
 from tests.needs import find_browser
 
 TIMEOUT_MS = 120_000  # milliseconds: a visit takes its window, a change its confirmation, and the machine may be busy
+expect.set_options(timeout=TIMEOUT_MS)  # the default of 5 s would make every assertion a test of speed
 
 PHONE: ViewportSize = {"width": 390, "height": 844}
 

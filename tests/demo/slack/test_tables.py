@@ -11,6 +11,8 @@ from bot.core.report.counts import CountedThing, CountsReport, HostCounts
 from netdiag_demo.slack import LocalSlack
 from tests.conftest import fresh_page
 
+expect.set_options(timeout=60_000)
+
 POD = "kube-system/ingress-nginx-controller-6d4cf56db6-x7k2p"
 ADDRESS = "[2001:db8:85a3:1234:5678:8a2e:370:7334]:8443"
 COUNT_SCROLLING_PARTS = """message => [message, ...message.querySelectorAll(".table-scroll, .rich")]
