@@ -1,5 +1,6 @@
-# Functions that read logs without privileges. They need those of `unprivileged.run.sh`, and `list_links`.
+# Functions that read logs as their owners. They need those of `unprivileged.run.sh`, and `list_links`.
 # shellcheck disable=SC2016,SC2034,SC2154 # scripts for another shell; the results are read by the caller
+# shellcheck disable=SC3067 # dash, bash and busybox have -O
 
 # Sets $system_logs and $docker_logs.
 # run_as_owner does not read root's files through a symlink, and these directories are often moved to another disk.
@@ -41,13 +42,25 @@ mark_lines() {
   echo
 }
 
-# Prints the end of the file, read as its owner, with the status of with_file.
-# Arguments: path, bytes, lines.
-read_log_file() {
-  log_path=$1 log_bytes=$2 log_lines=$3
-  [ ! -e "$log_path" ] ||
-    run_as_owner "$log_path" 'check_host_file "$1" && with_file "$1" tail -c "$2" | tail -n "$3"' "$log_bytes" "$log_lines"
+# Calls enter_parent, and succeeds if the path has no symlink and leads to a regular file that only root can replace.
+# Arguments: absolute path.
+is_private_to_root() {
+  [ -O "$1" ] && [ -r "$1" ] && enter_parent "$1" && cd -P . && [ "$PWD" = "$directory" ] || return
+  case "$of_directory $of_entry" in '0:d'????-??-?' 0:-'*) ;; *) return 1 ;; esac
 }
+
+# Prints the end of the file, read as its owner, with the status of with_file.
+# run_as_owner would also read root's private files as root, but starts three times as many processes.
+# Arguments: path, bytes, lines.
+read_log_file() (
+  log_path=$1 log_bytes=$2 log_lines=$3
+  [ -e "$log_path" ] || exit 0
+  if is_private_to_root "$log_path" 2>/dev/null; then
+    tail -c "$log_bytes" "$entry" | tail -n "$log_lines" | tr '\000' '?'
+  else
+    run_as_owner "$log_path" 'check_host_file "$1" && with_file "$1" tail -c "$2" | tail -n "$3"' "$log_bytes" "$log_lines"
+  fi
+)
 
 # Prints up to four descriptors.
 # Arguments: pid, pattern of the paths, pattern of those to leave out.
