@@ -77,8 +77,10 @@ class HostPast:
         """Yield events and gaps. A first visit has no gaps, because it claims nothing about the time before it."""
         for playbook in playbooks:
             checks_with_past = [(check, check.past) for check in playbook.checks if check.past]
+            if not checks_with_past:
+                continue
+            bound_params = bind_parameters(playbook, params)
             for check, past_rule in checks_with_past:
-                bound_params = bind_parameters(playbook, params)
                 present_variables = self.present.with_expectations(playbook).variables(bound_params)
                 related_periods = [period for period in self.post_fix_periods if _is_related(period, check, playbooks)]
                 period_facts = [self.full_period, *related_periods]

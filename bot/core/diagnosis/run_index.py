@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from functools import lru_cache
-from itertools import islice
+from itertools import islice, product
 from typing import Any
 
 from bot.core.diagnosis.checks import has_no_items
@@ -25,12 +25,13 @@ _ALL_HOSTS_GROUP = ""
 
 @dataclass(slots=True)
 class _MatchIndex:
-    """For one check with `match`: the hosts by value, and the values by host."""
+    """For one check with `match`: the hosts by value and group, and the values by host."""
 
     playbook: Playbook
     check: FindingCheck
     params: Mapping[str, Any]
-    hosts_by_value: dict[Any, list[str]] = field(default_factory=lambda: defaultdict(list))
+    hosts_by_group: dict[str, dict[Any, list[str]]] = field(default_factory=lambda: defaultdict(dict))
+    """By group first, because a whole fleet can share a value, such as its DNS server."""
     values_by_host: dict[str, Sequence[Any]] = field(default_factory=dict)
     unread_hosts: dict[str, None] = field(default_factory=dict)
     read_counts: Counter[str] = field(default_factory=Counter)
@@ -41,8 +42,8 @@ class _MatchIndex:
         groups = (*visit.groups, _ALL_HOSTS_GROUP)
         if host in self.values_by_host:
             self.read_counts.subtract(groups)
-            for value in self.values_by_host.pop(host):
-                self.hosts_by_value[value].remove(host)
+            for group, value in product(groups, self.values_by_host.pop(host)):
+                self.hosts_by_group[group][value].remove(host)
         self.unread_hosts.pop(host, None)
         bound_visit = visit.with_expectations(self.playbook)
         if self.check.match is None:
@@ -56,8 +57,13 @@ class _MatchIndex:
             return
         self.values_by_host[host] = match_values or ()
         self.read_counts.update(groups)
-        for value in self.values_by_host[host]:
-            self.hosts_by_value[value].append(host)
+        for group, value in product(groups, self.values_by_host[host]):
+            self.hosts_by_group[group].setdefault(value, []).append(host)
+
+    def list_comparable_hosts(self, visit: RetainedVisit, value: Any) -> Iterable[str]:
+        """The hosts with this value that share a group with the visited host, or all of them if it is in no group."""
+        groups = sorted(visit.groups) or [_ALL_HOSTS_GROUP]
+        return dict.fromkeys(host for group in groups for host in self.hosts_by_group[group].get(value, ()))
 
 
 class RunIndex:
@@ -113,10 +119,7 @@ class RunIndex:
         if isinstance(values, Unknown):
             return values
         shared_value_counts = Counter(
-            host
-            for value in values
-            for host in match_index.hosts_by_value.get(value, ())
-            if host != visit.host and visit.is_comparable(self.visits[host])
+            host for value in values for host in match_index.list_comparable_hosts(visit, value) if host != visit.host
         )
         peers = [self.visits[host] for host in shared_value_counts]
         if len(peers) > MAX_PEERS:
@@ -129,7 +132,8 @@ class RunIndex:
         for match_index in self._match_indexes.values():
             if not match_index.check.same_moment:
                 continue
-            matching_host_lists = {tuple(hosts) for hosts in match_index.hosts_by_value.values() if len(hosts) > 1}
+            hosts_by_value = match_index.hosts_by_group[_ALL_HOSTS_GROUP]
+            matching_host_lists = {tuple(hosts) for hosts in hosts_by_value.values() if len(hosts) > 1}
             for hosts in matching_host_lists:
                 for host_names in self._split_by_group(hosts):
                     if 1 < len(host_names) <= MAX_REREAD_BATCH and not self._were_read_together(host_names):
