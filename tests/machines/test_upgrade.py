@@ -1,4 +1,4 @@
-"""A fix that an earlier release proposed can be approved and applied after an upgrade."""
+"""Fixes work across an upgrade: those that were pending, and those between a bot and a gate of different releases."""
 
 import compileall
 import subprocess
@@ -7,9 +7,10 @@ import pytest
 
 from tests.machines.backlog_servers import SERVERS, start_stalling
 from tests.machines.clients import clients
-from tests.machines.controller import CHECKOUT
+from tests.machines.controller import CHECKOUT, Netdiag
+from tests.machines.gated_host import LIMITS, RULES
 
-COMMITS = {"0.1.0": "75cbd7a", "0.2.0": "f7a91e1f", "0.3.0.dev0": "a801793f"}
+COMMITS = {"0.1.0": "75cbd7a", "0.2.0": "f7a91e1f", "0.3.0.dev0": "a801793f", "0.3.0": "fa64b8e7"}
 POLICY = """
 people: {alice: {terminal: alice}, bob: {terminal: bob}}
 groups: {ops: [alice, bob]}
@@ -22,8 +23,8 @@ def release():
     return "debian12"
 
 
-def extract_commit(commit):
-    """Returns the directory as the controller sees it."""
+def extract_program(commit):
+    """Returns the command that runs this commit on the controller."""
     archive = subprocess.run(["git", "archive", commit], cwd=CHECKOUT, capture_output=True, check=False)
     if archive.returncode != 0:
         pytest.skip(f"this clone does not have {commit}: {archive.stderr.decode()}")
@@ -31,7 +32,7 @@ def extract_commit(commit):
     directory.mkdir(parents=True, exist_ok=True)
     subprocess.run(["tar", "-x"], cwd=directory, input=archive.stdout, check=True)
     compileall.compile_dir(directory / "bot", quiet=1)
-    return f"/opt/checkout/.venvs/{commit}"
+    return f"PYTHONPATH=/opt/checkout/.venvs/{commit}:/opt/libraries python3 -m bot"
 
 
 def wait_for_proposal(netdiag, machine):
@@ -50,7 +51,7 @@ def test_pending_fix_of_an_earlier_release_is_applied_after_the_upgrade(machine,
     start_stalling(machine, SERVERS["nginx"])
 
     with clients(machine, 8080, rate=400):
-        netdiag.program = f"PYTHONPATH={extract_commit(commit)}:/opt/libraries python3 -m bot"
+        netdiag.program = extract_program(commit)
         proposal = wait_for_proposal(netdiag, machine)
 
         netdiag.program = "netdiag"
@@ -59,5 +60,25 @@ def test_pending_fix_of_an_earlier_release_is_applied_after_the_upgrade(machine,
 
     assert result["state"] == "done", result
     assert machine.sh("sysctl -n net.core.somaxconn") == "4096"
-    assert netdiag.controller.sh(f"ls {netdiag.directory}/state/netdiag.db.schema-*")
+    was_migrated = "netdiag.db.schema-" in netdiag.controller.sh(f"ls {netdiag.directory}/state")
+    assert was_migrated == (commit != COMMITS["0.3.0"])
     assert netdiag.cli("audit", "verify").status == 0
+
+
+@pytest.mark.parametrize("upgraded", ["gate", "bot"])
+def test_an_overflow_is_fixed_while_only_one_side_is_upgraded(controller, machine, upgraded):
+    netdiag = Netdiag(controller)
+    netdiag.program = extract_program(COMMITS["0.3.0"])
+    netdiag.add(machine, gate=True)
+    machine.write(LIMITS, RULES)
+    if upgraded == "gate":
+        assert Netdiag(controller).install_gate(machine) == "netdiag gate: changed"
+    else:
+        netdiag.program = "netdiag"
+    assert netdiag.diagnose(machine)["undecided"] == []
+    start_stalling(machine, SERVERS["nginx"])
+
+    with clients(machine, 8080, rate=400) as load:
+        result = netdiag.approve(wait_for_proposal(netdiag, machine)["change"])
+        assert result["state"] == "done", result
+        assert load.measure(5).failed == 0
