@@ -122,6 +122,12 @@ def test_a_full_queue_holds_only_until_the_server_answers(make_shipped: MakeFind
     assert find_cause_despite(Outcome.ANSWERED, hops) == (None, None)
 
 
+@pytest.mark.parametrize("make_shipped", [SHIPPED_YAML], ids=["shipped"], indirect=True)
+def test_a_full_conntrack_table_explains_hanging_connections(make_shipped: MakeFinding) -> None:
+    hops = make_hops(make_shipped("path-old-connections-hang"), make_shipped("path-tracking-full"))
+    assert find_cause_despite(Outcome.ANSWERED, hops)[0] == hops[1]
+
+
 def test_a_new_finding_is_ranked_by_its_traits_alone() -> None:
     assert find_cause_id(make_with_traits("first", rank="symptom"), make_with_traits("second")) == "second"
     assert (
