@@ -26,6 +26,10 @@ findings:
     severity: {warning: l.seconds_ago == null || l in long_bursts, else: info}
     scope: {log: l.log}
     summary:
+      - when: l.seconds_ago == null && l.crashed_peer != ""
+        text: >-
+          {l.container} logged the same error {l.count} times in 6 s: {l.message}; {l.crashed_peer}, in the same Compose
+          project, has exited with an error
       - when: l.seconds_ago == null
         text: "a service logged the same error {l.count} times in 6 s in {l.log}: {l.message}"
       - text: >-
@@ -36,7 +40,10 @@ findings:
         text: a service's requests are failing
       - text: a service's requests failed
     resolved: "the service is no longer logging the error"
-    cause: "{l.log}: {l.message}"
+    cause:
+      - when: l.seconds_ago == null && l.crashed_peer != ""
+        text: '{l.container} is logging "{l.message}", and {l.crashed_peer} has exited with an error.'
+      - text: "{l.log}: {l.message}"
     explanation: >-
       The service is failing to resolve, reach or use another server, or is rejecting requests. Its own clients can
       still connect, so they get an error response instead of a network error.

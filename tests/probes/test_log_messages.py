@@ -11,6 +11,7 @@ import yaml
 
 from bot.core.visit.quotes import find_quotes
 from bot.probes import kernel_log
+from bot.probes.container_engine.facts import Container, ContainerEngineFacts
 from bot.probes.failing_flows.logs import split_logs
 from bot.probes.failing_flows.script import FIND_LIMITS
 from bot.probes.keepalived_log import REDUCE
@@ -25,6 +26,7 @@ ERRORS = (
     "[error] 7#7: *9 SSL_do_handshake() failed (SSL: error:0A000410) while SSL handshaking to upstream",
     '[error] 7#7: *9 limiting requests, excess: 5.6 by zone "api", client: 10.0.0.9',
     'UTC [7] FATAL:  no pg_hba.conf entry for host "10.0.0.9", user "shop", database "shop", no encryption',
+    "UTC [1] WARNING pooler error: server login has been failing, cached error: connect failed (server_login_retry)",
     "app[7]: dial tcp: lookup db on 10.0.0.53:53: no such host",
     "app[7]: read udp 10.0.0.1:4711->10.0.0.53:53: read: no route to host",
     "app[7]: tls: failed to verify certificate: x509: certificate signed by unknown authority",
@@ -145,7 +147,7 @@ HAPROXY_LINE = (
     ids=["timeout", "reset", "unknown state", "in a user agent"],
 )
 def test_a_gateway_error_of_haproxy_names_the_backend_and_what_happened(awk: str, line: str, message: str) -> None:
-    _, fields = split_logs(read_log(awk, line))
+    _, fields = split_logs(read_log(awk, line), ContainerEngineFacts())
     assert [entry.message for entry in fields["logged_errors"]] == [message]
 
 
@@ -284,3 +286,25 @@ def test_a_reduced_keepalived_log_has_the_events_of_the_whole_log(awk: str, stam
     events = parse_events(run_awk(awk, REDUCE, lines, kind="shared").splitlines(), now, 0)
     assert len(events) > 40
     assert events == parse_events(lines, now, 0)
+
+
+@pytest.mark.parametrize(
+    ("difference", "expected"),
+    [
+        ({}, "db"),
+        ({"exit_code": 0}, ""),
+        ({"exit_code": None}, ""),
+        ({"stopped_manually": True}, ""),
+        ({"state": "running"}, ""),
+        ({"project": "blog"}, ""),
+        ({"user": "app"}, ""),
+    ],
+)
+def test_a_containers_error_names_only_a_crashed_container_of_its_project(difference, expected):
+    client = Container(engine="docker", id="a" * 64, name="pool", label="pool", project="shop")
+    server = client.model_copy(
+        update={"id": "b" * 64, "label": "db", "state": "stopped", "exit_code": 137} | difference
+    )
+    output = f"erring /var/lib/docker/containers/{client.id}/{client.id}-json.log 6 connect failed"
+    _, fields = split_logs(output, ContainerEngineFacts(containers=[client, server]))
+    assert [(error.container, error.crashed_peer) for error in fields["logged_errors"]] == [("pool", expected)]

@@ -76,7 +76,7 @@ def _describe_container(container: Container, now: float) -> tuple[str, Relevanc
         return None
     text = f"{'was stopped' if container.stopped_manually else 'exited'}{_format_age(seconds_ago)}{result}"
     is_service = bool(container.service or container.ports) or container.restart_policy != "no"
-    if container.exit_code and not container.stopped_manually:
+    if container.has_crashed():
         if seconds_ago < DAY:
             return text, Relevance.HIGH
         return text, Relevance.MEDIUM if is_service else Relevance.LOW
@@ -112,9 +112,8 @@ def _rate_error(error: LoggedError) -> Relevance:
 
 def _name_log(log: str, snapshot: Snapshot) -> str:
     facts = snapshot.facts("container_states")
-    for container in facts.containers if isinstance(facts, ContainerEngineFacts) else ():
-        if not container.user and f"/containers/{container.id}/" in log:
-            return f"The log of container {container.label}"
+    if isinstance(facts, ContainerEngineFacts) and (container := facts.find_log_owner(log)):
+        return f"The log of container {container.label}"
     return "The journal" if log == "journal" else log
 
 

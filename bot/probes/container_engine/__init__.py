@@ -26,36 +26,29 @@ GATHER = Gather((), extra_script=read_script(__name__, "find_engines.sh"), awk=r
 
 
 FIND_DOCKERD = IDENTIFY_PROCESS + read_script(__name__, "find_dockerd.sh")
-
-
-def compose_script(container_paths: str) -> str:
-    """The script that prints these JSON paths of each container."""
-    return (
-        UNPRIVILEGED
-        + FIND_DOCKERD
-        + read_script(
-            __name__,
-            "read_state.sh",
-            WAIT_SECONDS=WAIT_SECONDS,
-            PACKAGE_CONFIG=DockerLayout().docker_config,
-            SNAP_CONFIG=SNAP_LAYOUT.docker_config,
-            MAX_CONTAINERS=MAX_CONTAINERS,
-            MAX_USERS=MAX_USERS,
-            MAX_ROOT_BYTES=MAX_ROOT_BYTES,
-            MAX_USER_BYTES=MAX_USER_BYTES,
-            NAME_PATHS=records.NAME_PATHS,
-            CONTAINER_PATHS=container_paths,
-            NETWORK_PATHS=records.NETWORK_PATHS,
-            SETTING_PATHS=records.SETTING_PATHS,
-            PICK_VALUES=read_script(__name__, "pick.awk"),
-            MARK_LINES=read_script(__name__, "mark_lines.awk"),
-            READ_STORAGE=read_script(__name__, "read_storage.sh"),
-            READ_DATABASE=read_script(__name__, "host/read_database.py"),
-        )
+SCRIPT = (
+    UNPRIVILEGED
+    + FIND_DOCKERD
+    + read_script(
+        __name__,
+        "read_state.sh",
+        WAIT_SECONDS=WAIT_SECONDS,
+        PACKAGE_CONFIG=DockerLayout().docker_config,
+        SNAP_CONFIG=SNAP_LAYOUT.docker_config,
+        MAX_CONTAINERS=MAX_CONTAINERS,
+        MAX_USERS=MAX_USERS,
+        MAX_ROOT_BYTES=MAX_ROOT_BYTES,
+        MAX_USER_BYTES=MAX_USER_BYTES,
+        NAME_PATHS=records.NAME_PATHS,
+        CONTAINER_PATHS=records.CONTAINER_PATHS,
+        NETWORK_PATHS=records.NETWORK_PATHS,
+        SETTING_PATHS=records.SETTING_PATHS,
+        PICK_VALUES=read_script(__name__, "pick.awk"),
+        MARK_LINES=read_script(__name__, "mark_lines.awk"),
+        READ_STORAGE=read_script(__name__, "read_storage.sh"),
+        READ_DATABASE=read_script(__name__, "host/read_database.py"),
     )
-
-
-SCRIPT = compose_script(records.CONTAINER_PATHS)
+)
 
 _ENGINE_OR_UID = re.compile(r"docker|podman|[1-9][0-9]{0,9}")
 _USER = re.compile(r"[A-Za-z_][A-Za-z0-9_.@-]{0,63}")

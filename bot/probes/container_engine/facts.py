@@ -115,13 +115,16 @@ class Container(DockerLayout, OfEngine):
     dns_servers: list[str] = Field(default_factory=list)
     """The DNS servers that it was given with `--dns` or `dns:`."""
     exit_code: int | None = None
-    """Exit code of its last run. This and the following fields are null except in `container_states`."""
+    """Exit code of its last run. This and the following fields are null if they were not read."""
     oom_killed: bool | None = None
     """Whether the OOM killer ended its last run."""
     stopped_manually: bool | None = None
     """Whether it was stopped with the engine's `stop` command."""
     finished: Seconds[float | None] = None
     """When its last run ended, in Unix seconds by the host's clock; null if none has."""
+
+    def has_crashed(self) -> bool:
+        return self.state == "stopped" and bool(self.exit_code) and not self.stopped_manually
 
     def find_orchestrator(self) -> str:
         """The orchestrator that has named it, and would replace it if it stopped; empty if there is none."""
@@ -183,3 +186,7 @@ class ContainerEngineFacts(PartialFacts):
     """The containers of all engines."""
     networks: list[Network] = Field(default_factory=list)
     """The networks of all engines. A name is unique only together with `engine` and `user`."""
+
+    def find_log_owner(self, log: str) -> Container | None:
+        """The container that writes this log. A rootless one does not count, because its user can choose its ID."""
+        return next((owner for owner in self.containers if not owner.user and f"/containers/{owner.id}/" in log), None)

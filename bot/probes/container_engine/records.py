@@ -25,8 +25,8 @@ CONTAINER_PATHS = (
     "|NetworkSettings (Networks [^ ]+ (NetworkID|IPAddress|GlobalIPv6Address|Aliases "
     f"[0-9]+)|Ports {_PORT_BINDING_PATH})"
     f"|HostConfig (NetworkMode|RestartPolicy Name|Dns [0-9]+|PortBindings {_PORT_BINDING_PATH})"
+    "|State (ExitCode|OOMKilled|FinishedAt|StoppedByUser)|HasBeenManuallyStopped"
 )
-EXIT_PATHS = "State (ExitCode|OOMKilled|FinishedAt|StoppedByUser)|HasBeenManuallyStopped"
 NETWORK_PATHS = (
     "Id|[Nn]ame|[Dd]river|[Ii]nternal|[Ll]abels "
     f"{_COMPOSE_LABEL_PREFIX}.(project|network)|IPAM Config [0-9]+ (Subnet|Gateway)"

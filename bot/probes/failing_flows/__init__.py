@@ -34,7 +34,7 @@ from bot.probes.failing_flows.place import NamespaceScope
 from bot.probes.failing_flows.rows import SKIP_REASONS, NamespaceRows, ObservedPackets, UnrepliedEntries, parse_rows
 from bot.probes.failing_flows.script import GATHER, SCRIPT
 from bot.probes.kernel_tables import KernelTablesFacts
-from bot.probes.netns import get_namespaces, label_namespaces
+from bot.probes.netns import get_engines, get_namespaces, label_namespaces
 from bot.probes.silent_peers import SilentPeersFacts
 
 MIN_FAILING_CONNECTIONS = 3
@@ -64,7 +64,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
     text, inaccessible_netns = split_inaccessible(readings[-1].text)
     if not text.startswith("read "):
         raise ParseError(f"expected the number of namespaces, got {text[:60]!r}")
-    lines, log_fields = split_logs(text)
+    lines, log_fields = split_logs(text, get_engines(other_facts))
     rows_by_netns, unreplied_entries = parse_rows(line for line in lines[1:] if not _WORKING_LINE.fullmatch(line))
     working_destinations = {
         (str(parse_socket_address(row[1])), int(row[2], 16)) for row in map(_WORKING_LINE.fullmatch, lines) if row
@@ -399,6 +399,6 @@ PROBE = Probe(
     after=("netns", "silent_peers", "kernel_tables"),
     labels=("silent_peers", "kernel_tables"),
     gather=GATHER,
-    optional_after=("packet_filter", "keepalived"),
+    optional_after=("packet_filter", "keepalived", "container_engine"),
     quotes_logs=True,
 )

@@ -259,6 +259,10 @@ class LoggedLimit(Facts):
     """Number of such messages in the last six seconds, or in an earlier burst."""
     seconds_ago: Seconds[Annotated[float | None, NULL_MEANS_ABSENT]] = None
     """Age of the last message of an earlier burst; null if the messages are still coming."""
+    container: str = ""
+    """The container that writes the log; empty if there is none, or it is not known."""
+    crashed_peer: str = ""
+    """The container of the same Compose project that last exited with an error; empty if none is known."""
 
 
 class LimitedTransfer(DerivedFacts):

@@ -9,6 +9,7 @@ from bot.core.visit.quotes import MAX_LOG_NAME_LENGTH
 from bot.core.visit.unprivileged import split_not_read
 from bot.probes._shared.logs import are_logs_denied
 from bot.probes._shared.upstream import describe_event, find_haproxy_event
+from bot.probes.container_engine.facts import Container, ContainerEngineFacts
 from bot.probes.failing_flows.facts import LoggedLimit
 
 IDLE_REASON = "the logs were not searched, because the host is idle"
@@ -29,7 +30,17 @@ def _explain_gateway_error(message: str) -> str:
     return f"{status} from HAProxy, because {describe_event(event, backend, int(milliseconds))}"
 
 
-def split_logs(output: str) -> tuple[list[str], Mapping[str, Any]]:
+def _find_crashed_peer(container: Container, engines: ContainerEngineFacts) -> str:
+    peers = [
+        peer
+        for peer in engines.containers
+        if peer is not container and peer.project and peer.project == container.project and not peer.user
+    ]
+    latest = max(filter(Container.has_crashed, peers), key=lambda peer: peer.finished or 0, default=None)
+    return latest.label if latest else ""
+
+
+def split_logs(output: str, engines: ContainerEngineFacts) -> tuple[list[str], Mapping[str, Any]]:
     """Return the lines that are not about logs, and the fields of `FailingFlowsFacts` that are."""
     text, not_read_reasons = split_not_read(output)
     ongoing_messages: dict[str, list[LoggedLimit]] = {"logged": [], "erring": [], "gateway": []}
@@ -40,11 +51,14 @@ def split_logs(output: str) -> tuple[list[str], Mapping[str, Any]]:
     for line in text.splitlines():
         if match := _MESSAGE.fullmatch(line):
             age, kind, log, count, message = match.groups()
+            container = engines.find_log_owner(log)
             entry = LoggedLimit(
                 log=sanitize_text(log, MAX_LOG_NAME_LENGTH),
                 count=int(count),
                 message=sanitize_text(_explain_gateway_error(message) if kind == "gateway" else message, 200),
                 seconds_ago=None if age is None else float(age),
+                container=container.label if container else "",
+                crashed_peer=_find_crashed_peer(container, engines) if container else "",
             )
             messages_by_kind = ongoing_messages if age is None else earlier_messages
             messages_by_kind[kind].append(entry)

@@ -42,6 +42,7 @@ function classify(text) {
   if (text ~ /health|probe|check[^a-z]/) return pid && text ~ / down|fail/ ? "erring" : ""
   if (text ~ /upstream|backend/ && text ~ /fail|timed out|too big|invalid|prematurely|verify error|does not match/ ||
       text ~ /connect|bind|send|dial/ && text ~ /refused|timed out|i\/o timeout|permission denied|not permitted|not allowed/ ||
+      text ~ /(connect|connect[(][)]|dns lookup) failed/ ||
       text ~ /no route to host|network is unreachable|cannot assign requested|already in use|no buffer space/ ||
       text ~ /not be resolved|not resolve|in name resolution|service not known|no such host|server misbehaving/ ||
       text ~ /certificate verify failed|x509: |limiting (requests|connections)|no [^ ]+ entry for host/) {
