@@ -134,7 +134,7 @@ def test_root_does_not_test_a_file_that_a_user_can_modify(machine: Machine, netd
     assert "netdiag-test-config" in propose_restart(netdiag, "nginx").text
     machine.sh("echo 'error_log /root/chosen;' >/etc/nginx/conf.d/team.conf; chown nobody /etc/nginx/conf.d/team.conf")
     assert "could not be tested" in netdiag.approve(netdiag.pending()[0]["change"])["reason"]
-    assert "another user can modify" in " ".join(propose_restart(netdiag, "nginx").text.split())
+    assert "configuration not tested" in " ".join(propose_restart(netdiag, "nginx").text.split())
     machine.sh("rm /etc/nginx/conf.d/team.conf; test ! -e /root/chosen")
 
 
