@@ -78,7 +78,8 @@ def decide_next_step(
     *older_due_times, latest_due = pending_due_times
     delay_seconds = (now - start_time(sweep, latest_due)).total_seconds()
     is_recent = delay_seconds <= max(sweep.catch_up, ON_TIME_SECONDS)
-    if has_more:
+    is_superseded = has_more or latest_due != startable_due_times[-1]
+    if is_superseded:
         not_run_outcome: tuple[RunPhase, str] | None = missed_outcome
     elif pause is not None and pause.until > now:
         not_run_outcome = RunPhase.SKIPPED, f"paused by {pause.by}: {pause.why}"
