@@ -46,6 +46,7 @@ def set_up(directory: Path) -> None:
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     (directory / "hosts").write_text("".join(f"{address} {name}\n" for name, address in HOSTS.items()))
     subprocess.run(["mount", "--bind", directory / "hosts", "/etc/hosts"], check=True)
+    Path("/run/sshd").mkdir(exist_ok=True)  # missing unless the machine runs sshd as a service
     (directory / "home/.ssh").mkdir(parents=True)
     os.environ["HOME"] = str(directory / "home")
     os.environ["NETDIAG_WINDOW"] = "0.2"  # the counters are irrelevant here
