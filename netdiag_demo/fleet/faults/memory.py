@@ -27,7 +27,8 @@ FAULTS: Final = (
         "mem-1",
         "TCP memory is between the second and the third value of tcp_mem",
         inject=(
-            ScriptStep("client-3", "load tcp-memory-pressure unread @NET@.236 9000 110 60000"),
+            # Each connection holds about 23 pages, so that the total is midway between the two limits.
+            ScriptStep("client-3", "load tcp-memory-pressure unread @NET@.236 9000 65 60000"),
             ScriptStep("mem-1", f"{READ_TCP_PAGES}becomes 'pages && [ $pages -gt 1200 ]'"),
         ),
         heal=(ScriptStep("client-3", "unload tcp-memory-pressure"), ScriptStep("mem-1", RELEASE_TCP_MEMORY)),
