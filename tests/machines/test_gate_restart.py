@@ -131,7 +131,7 @@ def test_a_broken_configuration_stops_a_reload_that_would_end_php_fpm(machine: M
 
 def test_root_does_not_test_a_file_that_a_user_can_modify(machine: Machine, netdiag: Netdiag) -> None:
     machine.sh("systemctl start nginx; touch /etc/nginx/conf.d/team.conf")
-    assert "netdiag-test-config" in propose_restart(netdiag, "nginx").text
+    assert "nginx -t" in propose_restart(netdiag, "nginx").text
     machine.sh("echo 'error_log /root/chosen;' >/etc/nginx/conf.d/team.conf; chown nobody /etc/nginx/conf.d/team.conf")
     assert "could not be tested" in netdiag.approve(netdiag.pending()[0]["change"])["reason"]
     assert "configuration not tested" in " ".join(propose_restart(netdiag, "nginx").text.split())
