@@ -105,7 +105,9 @@ findings:
           - {when: q.server.setting != "", text: "Raise the application's backlog: {q.server.setting}"}
           - text: Raise the backlog that the application passes to listen()
       - when: recreate && q.server.compose_service != ""
-        text: "Add `sysctls: [net.core.somaxconn={target}]` to the Compose service, and recreate it from its directory"
+        text: >-
+          Add `sysctls: [net.core.somaxconn={target}]` to the Compose service {q.server.compose_service}, and recreate
+          it from the project's directory
         run: "{q.server.engine} compose up -d {q.server.compose_service}"
       - when: recreate && q.server.compose_service == ""
         text: Recreate {q.netns_label} with `--sysctl net.core.somaxconn={target}` (`Sysctl=` in a Quadlet file)
