@@ -113,6 +113,10 @@ def running_bot(netdiag: Sequence[str]) -> Iterator[None]:
     assert bot.returncode == 0, Path("bot.log").read_text()
 
 
+def count_finished_sweeps() -> int:
+    return Path("bot.log").read_text().count("sweep.told")
+
+
 def await_readiness(component: str = "", reason: str = "") -> None:
     """Wait until GET /readyz reports this reason for a component or, without a component, no problem."""
     deadline = time.monotonic() + TIMEOUT

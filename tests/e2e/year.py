@@ -25,14 +25,17 @@ from tests.adapters.store.old_schemas import make_old_store
 from tests.e2e.machine import (
     HOSTS,
     LISTEN,
+    TIMEOUT,
     ThreadedSlack,
     await_readiness,
+    count_finished_sweeps,
     enter_namespaces,
     install_host,
     running_bot,
     set_up,
 )
 from tests.e2e.manual import CHECKOUT_COMMAND, ROOT, Operator, find_command
+from tests.fakes.host import wait_until
 from tests.needs import explain_unmet
 
 INSTALL = {
@@ -167,7 +170,10 @@ class Year:
         self.follow(
             "troubleshooting.md", "netdiag doctor --running", status=DIAGNOSIS_STATUSES, expect="ready: slack, store"
         )
+        finished_sweeps = count_finished_sweeps()
         self.chat.type("bob", find_command("setup.md", "/netdiag sweep"))
+        # The next bot would resume an unfinished sweep, and then not start the one that is requested.
+        wait_until(lambda: count_finished_sweeps() > finished_sweeps, "the sweep's digest", TIMEOUT)
 
 
 def walk(netdiag: Sequence[str]) -> None:
