@@ -126,7 +126,8 @@ async def test_non_forwarding_ipv6_gateway_is_detected(here: LabApp, scope: str)
     await sh(here, CLIENT, f"ip -6 route add default via {gateway} dev eth0; load udp trickle {BACK}2 9 50")
     finding = (await get_findings(here, "forwarding", f"{HOST},{CLIENT}"))["others-not-forwarded"]
     assert finding.evidence["senders"] == [CLIENT]
-    await sh(here, HOST, finding.by_hand[0].run)
+    (command,) = [step.run for step in finding.by_hand if step.run]
+    await sh(here, HOST, command)
     assert await get_findings(here, "forwarding", f"{HOST},{CLIENT}") == {}
 
 
