@@ -32,3 +32,15 @@ def test_a_real_server_is_tested_if_its_connections_fail(own, other, is_tested, 
     program = count_script.replace("/proc/", f"{tmp_path}/") + test_script
     result = subprocess.run(["sh", "-c", program], env=variables, capture_output=True, text=True, check=True)
     assert ("connect 1 0A090001:0050 7F000001:0001 " in result.stdout) is is_tested
+
+
+@pytest.mark.parametrize("lifetimes", [(0,), (9, 100, 0)])
+def test_the_longest_remaining_lifetime_of_udp_connections_is_printed(lifetimes, tmp_path):
+    (tmp_path / "1/net").mkdir(parents=True)
+    rows = [f"UDP 0A000063 C350 0A090001 0035 7F000001 0035 UDP {seconds}\n" for seconds in lifetimes]
+    (tmp_path / "1/net/ip_vs_conn").write_text("".join(rows))
+    (tmp_path / "1/net/ip_vs_stats").write_text("\n\n3\n")
+    count_script = read_script(script.__name__, "count_connections.sh", MAX_CONNECTIONS=100, MAX_SECONDS=30)
+    program = "tables=1\n" + count_script.replace("/proc/", f"{tmp_path}/")
+    result = subprocess.run(["sh", "-c", program], capture_output=True, text=True, check=True)
+    assert f"lasts 1 0A090001 0035 7F000001 0035 {max(lifetimes)}" in result.stdout.splitlines()

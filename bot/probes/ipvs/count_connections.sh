@@ -28,7 +28,7 @@ counted=$(for pid in $tables; do
       count[$1 " " $4 " " $5 " " $6 " " $7 " " $8]++
       if (++rows >= most) cut = 1
     }
-    $1 == "UDP" && $9 > seconds_left[$4 " " $5 " " $6 " " $7] + 0 { seconds_left[$4 " " $5 " " $6 " " $7] = $9 }
+    $1 == "UDP" && $9 >= seconds_left[$4 " " $5 " " $6 " " $7] + 0 { seconds_left[$4 " " $5 " " $6 " " $7] = $9 }
     $8 == "SYN_RECV" && $1 == "TCP" { client[$4 " " $5 " " $6 " " $7] = $2 " " $3 }
     END {
       for (key in count) print "conn", pid, key, count[key]
