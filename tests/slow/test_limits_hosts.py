@@ -103,7 +103,7 @@ def test_the_output_of_a_change_does_not_hide_its_outcome(size: int, tmp_path: P
 @pytest.mark.parametrize(("size", "message"), [(16_000_000, ""), (10**12, "truncated at 16777216 bytes")])
 def test_output_of_the_largest_probe_is_limited(size: int, message: str, tmp_path: Path) -> None:
     write_hosts(tmp_path)
-    write(tmp_path / "bin/nft", f"#!/bin/sh\ntr '\\0' ' ' </dev/zero | head -c {size}; echo\n")
+    write(tmp_path / "bin/nft", f"#!/bin/sh\nyes '#{' ' * 998}' | head -c {size}; echo\n")
     result = run_netdiag(tmp_path, "diff", "h0", before=MOUNT_STUBS)
     assert message in result.text
     assert (result.status == 0) == (not message), result.text

@@ -2,6 +2,7 @@
 
 import asyncio
 import hashlib
+import io
 import json
 import re
 import socket
@@ -46,7 +47,8 @@ class Bot:
     session: aiohttp.ClientSession
 
     async def post(self, path: str, data: bytes | str) -> tuple[int, str]:
-        async with self.session.post(f"http://127.0.0.1:{self.port}{path}", data=data) as reply:
+        body = io.BytesIO(data.encode() if isinstance(data, str) else data)  # aiohttp warns about large bytes
+        async with self.session.post(f"http://127.0.0.1:{self.port}{path}", data=body) as reply:
             return reply.status, await reply.text()
 
     async def connect(self) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
