@@ -7,7 +7,8 @@ writers. A commit is on disk before it returns (WAL with synchronous=FULL; NORMA
 
 import asyncio
 import sqlite3
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from concurrent.futures import Future
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -16,7 +17,7 @@ from weakref import WeakSet
 
 import aiosqlite
 from sqlalchemy import URL, Connection, event, func, make_url, select
-from sqlalchemy.engine.interfaces import DBAPIConnection
+from sqlalchemy.engine.interfaces import DBAPIConnection, Dialect
 from sqlalchemy.exc import ArgumentError, InvalidRequestError
 from sqlalchemy.ext.asyncio import AsyncEngine, create_async_engine
 from sqlalchemy.pool import ConnectionPoolEntry
@@ -70,7 +71,7 @@ def connect_database(url: str) -> AsyncEngine:
             track_connections(server_engine)
             return server_engine
         # Without isolation_level=None the driver begins deferred transactions: two could read before either writes.
-        engine = create_async_engine(parsed, connect_args={"isolation_level": None, "factory": _ClosingConnection})
+        engine = create_async_engine(parsed, connect_args={"isolation_level": None, "check_same_thread": False})
     except ArgumentError:  # the original message may contain a password
         raise ConfigError(f"NETDIAG_STORE: unsupported database URL; use another, {_EXAMPLE}") from None
     except ModuleNotFoundError as error:
@@ -81,6 +82,7 @@ def connect_database(url: str) -> AsyncEngine:
         raise ConfigError(
             f"NETDIAG_STORE: {parsed.drivername!r} does not support asyncio; use another driver, {_EXAMPLE}"
         ) from error
+    event.listen(engine.sync_engine, "do_connect", _open_connection)
     event.listen(engine.sync_engine, "connect", partial(_prepare_connection, parsed.database))
     event.listen(engine.sync_engine, "begin", _begin_transaction)
     return engine
@@ -103,6 +105,23 @@ class _ClosingConnection(sqlite3.Connection):
             cursor.close()
         self._cursors.clear()
         super().close()
+
+
+def _open_connection(
+    dialect: Dialect, _: ConnectionPoolEntry, args: Sequence[Any], options: Mapping[str, Any]
+) -> DBAPIConnection:
+    """aiosqlite opens the file in a thread, and would leave it open if the waiting task is cancelled."""
+    opened: Future[sqlite3.Connection] = Future()
+
+    def open_in_thread(*sqlite_args: Any, **sqlite_options: Any) -> sqlite3.Connection:
+        opened.set_result(_ClosingConnection(*sqlite_args, **sqlite_options))
+        return opened.result()
+
+    try:
+        return dialect.connect(*args, **options, factory=open_in_thread)
+    except asyncio.CancelledError:
+        opened.add_done_callback(lambda future: future.result().close())
+        raise
 
 
 def _prepare_connection(database: str | None, connection: DBAPIConnection, _: ConnectionPoolEntry) -> None:

@@ -2,6 +2,7 @@
 
 import asyncio
 import sqlite3
+import threading
 import time
 from collections.abc import AsyncIterator
 from contextlib import closing, suppress
@@ -171,3 +172,30 @@ async def test_cancelled_writer_passes_the_lock_to_the_next() -> None:
         cancelled_task.cancel()
     async with asyncio.timeout(10), lock.hold():
         pass
+
+
+@pytest.mark.parametrize("open_seconds", [0, 0.1])
+async def test_connection_is_closed_if_its_task_is_cancelled_while_it_opens(open_seconds, tmp_path, monkeypatch):
+    loop = asyncio.get_running_loop()
+    closed = threading.Event()
+    workers = []
+
+    class ObservedConnection(connect._ClosingConnection):
+        def __init__(self, *args, **options):
+            workers.append(threading.current_thread())
+            loop.call_soon_threadsafe(opening.cancel)
+            time.sleep(open_seconds)
+            super().__init__(*args, **options)
+
+        def close(self):
+            super().close()
+            closed.set()
+
+    monkeypatch.setattr(connect, "_ClosingConnection", ObservedConnection)
+    engine = connect_database(sqlite_url(tmp_path / "file.db"))
+    async with asyncio.TaskGroup() as tasks:
+        opening = tasks.create_task(engine.connect().start())
+    await engine.dispose()
+    await asyncio.to_thread(workers[0].join)
+    assert opening.cancelled()
+    assert closed.is_set()
