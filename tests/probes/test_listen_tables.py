@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from bot.core.visit.file_reads import READ_TCP_TABLE
+from bot.core.visit.scripts import read_script
 from bot.probes.listen_queues.script import FIRST_ROW_BYTES, HEAD_BYTES, SCAN_TABLES
 from tests.shells import EACH_SHELL
 
@@ -29,7 +31,7 @@ def format_table(rows: Sequence[int | str], family: int = 4) -> str:
     for slot, row in enumerate(rows):
         state, waiting = ("0A", row) if isinstance(row, int) else (row, 7)
         line = (
-            f"{slot:4}: {local_address}:0050 {remote_address}:0000 {state} "
+            f"{slot:4}: {local_address}:{80 + slot:04X} {remote_address}:0000 {state} "
             f"00000000:{waiting:08X} 00:00000000 00000000     0        0 "
         )
         lines.append((line + "4711 1 0000000083452a38 100 0 0 10 0").ljust(149) + "\n")
@@ -106,3 +108,26 @@ def test_result_is_independent_of_where_the_table_is_truncated(shell, last: int 
         paths.append(tmp_path / str(padding))
         paths[-1].write_text(full_table.replace("\n", " " * padding + "\n", 1))
     assert set(detect_queues(shell, 2, *paths)) == {last == 2}
+
+
+@pytest.mark.parametrize("family", [4, 6])
+@pytest.mark.parametrize(
+    ("rows", "count"),
+    [
+        ([], 0),
+        ([ESTABLISHED], 0),
+        ([0, 1, ESTABLISHED], 2),
+        ([0, HALF_OPEN, HALF_OPEN, 1, ESTABLISHED], 2),
+        ([0] * 40 + [1], 41),
+    ],
+)
+def test_awk_python_and_shell_find_the_same_listeners(rows, count, family, tmp_path):
+    table = tmp_path / "table"
+    table.write_text(format_table(rows, family))
+    awk = READ_TCP_TABLE + "BEGIN { print read_tcp_listeners(ARGV[1], 100, listeners) }"
+    python = {"__name__": "listener"}
+    exec(read_script("bot.probes.failing_flows", "host/listen_for_errors.py"), python)
+
+    assert int(subprocess.check_output(["awk", awk, table])) == count
+    assert len(python["list_listeners"]([table])) == count
+    assert detect_queues(["sh"], 1, table) == [count > 0]  # only the last listener has a queue

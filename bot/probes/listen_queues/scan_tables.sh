@@ -1,18 +1,16 @@
 # Functions that find non-empty accept queues in /proc/PID/net/tcp without entering the namespace.
+#
+# They do not use read_tcp_listeners, because awk reads whole blocks. To fill a block from a small table, the kernel
+# walks the connections of the entire machine.
 
-# Succeeds if a listener has at least that many connections queued.
+# Succeeds if a listener has at least that many connections queued, or if the table is so long that ss is cheaper.
 # Arguments: table, threshold.
 has_queue() {
-  # Listeners come first, and read fetches one row at a time, so the kernel need not walk the whole connection table.
-  # Before Linux 4.4, half-open connections are listed among the listeners.
-  rows=0
-  while read -r _ _ _ state queues rest; do
-    case $state in
-      0A) [ $((0x${queues#*:})) -lt "$2" ] || return 0 ;;
-      03) [ $rows -lt 300 ] || return 0 ;;
-      st | rem_address | local_address) ;;
-      *) return 1 ;;
-    esac
+  rows=0 longest_queue=0 past_listeners=
+  while [ -z "$past_listeners" ] && read -r row; do
+    # shellcheck disable=SC2086 # split into words on purpose
+    scan_row $row
+    [ "$longest_queue" -lt "$2" ] && [ $rows -lt 300 ] || return 0
     rows=$((rows + 1))
   done <"$1"
   return 1
@@ -56,7 +54,8 @@ scan_tables() {
   unset IFS
 }
 
-# Updates $longest_queue and $past_listeners. With fewer than six it was cut off.
+# Updates $longest_queue and $past_listeners. A row with fewer than six fields was cut off. Listeners come first, but
+# before Linux 4.4, half-open connections are listed among them.
 # Arguments: the fields of a row.
 scan_row() {
   row_state=$4 row_queues=$5 row_timer=$6

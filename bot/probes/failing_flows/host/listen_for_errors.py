@@ -40,6 +40,7 @@ import socket
 import struct
 import sys
 import time
+from itertools import islice
 from collections import Counter, defaultdict, namedtuple
 from socket import AF_INET, AF_INET6, IPPROTO_ICMP, IPPROTO_ICMPV6, IPPROTO_IPV6, IPPROTO_TCP, IPPROTO_UDP, SOL_SOCKET
 
@@ -70,6 +71,7 @@ IPV6_RECVPKTINFO = 49
 ETH_P_ALL = 3
 RECEIVE_BYTES = 128
 STATE_ESTABLISHED = "01"
+STATE_SYN_RECV = "03"
 STATE_LISTEN = "0A"
 DISCARD_PORT = 9
 DNS_PORT = 53
@@ -237,17 +239,24 @@ def parse_address(endpoint):
     return format_address(b"".join(words)).replace("::ffff:", "")
 
 
-def list_listeners():
+def read_tcp_table(path):
+    """Yields the state, the local endpoint and the peer of each socket."""
+    with open(path) as rows:
+        next(rows)
+        for row in rows:
+            _, local, peer, state = row.split()[:4]
+            yield state, local, peer
+
+
+def list_listeners(paths=("/proc/self/net/tcp", "/proc/self/net/tcp6")):
     """The (address, port) of each TCP listener."""
     listeners = set()
-    for path in filter(os.path.exists, ("/proc/self/net/tcp", "/proc/self/net/tcp6")):
-        with open(path) as rows:
-            next(rows)
-            for row in rows:
-                _, local, _, state = row.split()[:4]
-                if state != STATE_LISTEN:
-                    break  # listeners come first
+    for path in filter(os.path.exists, paths):
+        for state, local, _ in read_tcp_table(path):
+            if state == STATE_LISTEN:
                 listeners.add((parse_address(local), parse_port(local)))
+            elif state != STATE_SYN_RECV:
+                break  # listeners come first, mixed with half-open connections before Linux 4.4
     return listeners
 
 
@@ -274,13 +283,11 @@ class Ports:
         self.udp = set()
 
     def read_tcp(self, path):
-        with open(path) as rows:
-            for _, row in zip(range(MAX_SOCKET_ROWS), rows):
-                _, local, peer, state = row.split()[:4]
-                if state == STATE_LISTEN:
-                    self.listening.add(parse_port(local))
-                elif state == STATE_ESTABLISHED:
-                    self.established.add((parse_port(local), parse_port(peer)))
+        for state, local, peer in islice(read_tcp_table(path), MAX_SOCKET_ROWS):
+            if state == STATE_LISTEN:
+                self.listening.add(parse_port(local))
+            elif state == STATE_ESTABLISHED:
+                self.established.add((parse_port(local), parse_port(peer)))
 
     def read_udp(self, path):
         with open(path) as rows:
