@@ -54,6 +54,10 @@ class Clients:
         assert line, "the clients have reached their time limit"
         return RequestCounts(json.loads(line))
 
+    def wait_for_failure(self) -> None:
+        """A server that stalls periodically can get through any one measurement without a failure."""
+        assert any(self.measure(4).failed for _ in range(8)), "no request failed"
+
 
 @contextlib.contextmanager
 def clients(

@@ -15,7 +15,7 @@ def test_one_approval_ends_the_overflow(machine: Machine, netdiag: Netdiag, name
     server = SERVERS[name]
     unit = start_stalling(machine, server)
     with clients(machine, 8080, rate=server.rate, **server.client) as load:
-        assert load.measure(4).failed
+        load.wait_for_failure()
         report = netdiag.diagnose(machine, "listen-queue", "unix-queue")
         assert report["proposals"], report
         cause = find_cause(report)
@@ -54,7 +54,7 @@ def test_a_server_that_started_before_somaxconn_was_raised_is_only_restarted(
     refusal = netdiag.cli("propose", "web", "service.reload", "unit=redis-server", "--reason=test")
     assert "CanReload=no" in refusal.text
     with clients(machine, 8080, rate=server.rate, **server.client) as load:
-        assert load.measure(4).failed
+        load.wait_for_failure()
         (fix,) = netdiag.diagnose(machine, "listen-queue")["proposals"]
         assert fix["commands"] == [["systemctl", "restart", "redis-server.service"]]
         assert netdiag.approve(fix["change"])["effect"] == "resolved"
@@ -79,7 +79,7 @@ def test_nothing_is_proposed_when_the_server_itself_asks_for_no_more_than_somaxc
     server = replace(SERVERS[name], set_up=f"{SERVERS[name].set_up}\n{edit}")
     start_stalling(machine, server)
     with clients(machine, 8080, rate=server.rate, **server.client) as load:
-        assert load.measure(3).failed
+        load.wait_for_failure()
         report = netdiag.diagnose(machine, "listen-queue", "unix-queue")
     cause = find_cause(report)
     assert report["proposals"] == []

@@ -57,7 +57,7 @@ def test_one_approval_ends_an_overflow(machine: Machine, netdiag: Netdiag) -> No
     server = SERVERS["nginx"]
     start_stalling(machine, server)
     with clients(machine, 8080, rate=server.rate) as load:
-        assert load.measure(4).failed
+        load.wait_for_failure()
         report = netdiag.diagnose(machine)
         cause = find_cause(report)
         assert (cause["id"], cause["scope"]["process"]) == ("accept-queue-overflow", "nginx")

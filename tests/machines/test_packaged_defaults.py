@@ -34,7 +34,7 @@ def test_an_unmodified_nginx_gets_its_default_backlog(machine: Machine, netdiag:
     server = Server("true", "nginx.service", "nginx", range(511, 512), queue="-4t sport = :80")
     start_stalling(machine, server)
     with clients(machine, 80, rate=server.rate) as load:
-        assert load.measure(4).failed
+        load.wait_for_failure()
         report = netdiag.diagnose(machine)
         assert find_cause(report)["evidence"].get("unit") == server.unit, str(find_cause(report))
         (fix,) = report["proposals"]

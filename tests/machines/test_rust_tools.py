@@ -41,7 +41,7 @@ def test_an_overflow_is_fixed_and_rolled_back(machine: Machine, netdiag: Netdiag
     server = SERVERS["nginx"]
     start_stalling(machine, server)
     with clients(machine, 8080, rate=server.rate) as load:
-        assert load.measure(4).failed
+        load.wait_for_failure()
         report = netdiag.diagnose(machine, "listen-queue")
         assert report["proposals"], report["coverage"]
         (fix,) = report["proposals"]
