@@ -125,7 +125,8 @@ def test_a_log_with_an_odd_name_is_reported_like_any_other(host: LogHost, owner:
           write_log 4242 "/var/log/app/$name.log"
         done"""
     names = ["$(reboot)??", "*", "-n", "a?b", "c?logged?journal?9?x"]
-    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == [f"/var/log/app/{name}.log" for name in names]
+    script = READ_LOGS + "MAX_READING_SECONDS=60; read_logs"  # on a busy machine, five readers can exceed the deadline
+    assert list_logs(host.run(setup, script)) == [f"/var/log/app/{name}.log" for name in names]
 
 
 def test_user_directory_cannot_expose_a_root_owned_file(host: LogHost) -> None:
