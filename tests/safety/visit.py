@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
@@ -112,7 +113,7 @@ def visit_host(shell: str, seed: int | None, traces: Path | None = None) -> Visi
             text=True,
             cwd=Path(__file__).parents[2],
             env={"PATH": PATH, "LC_ALL": "C.UTF-8"},
-            timeout=200,
+            timeout=800,  # only ends a hang: traced visits take 45 s on an idle machine, and minutes beside other tests
             check=True,
         )
     response = json.loads(result.stdout)
@@ -154,5 +155,8 @@ def _create_cgroup() -> Iterator[str]:
     try:
         yield cgroup
     finally:
+        # After a timeout, the host's processes are still exiting, and EBUSY would hide that error.
+        while "populated 1" in Path(cgroup, "cgroup.events").read_text():
+            time.sleep(0.05)
         for directory, _, _ in os.walk(cgroup, topdown=False):
             os.rmdir(directory)
