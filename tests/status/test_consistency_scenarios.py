@@ -108,6 +108,22 @@ async def test_finding_is_updated_by_a_change_that_replaced_its_fix(team: Team) 
     await team.slack.wait_until(lambda: RECOVERY_TEXT in team.slack.message("#netops", first_message.ts).text)
 
 
+@pytest.mark.parametrize("command", ["node-3", "sweep fleet now"])
+async def test_a_card_does_not_wait_for_the_edits_of_older_messages(
+    team: Team, monkeypatch: pytest.MonkeyPatch, command: str
+) -> None:
+    card_before_edits = asyncio.get_running_loop().create_future()
+
+    async def record_card(*_arguments, **_options):
+        card_before_edits.set_result(await team.card(await team.pending()))
+
+    monkeypatch.setattr("bot.adapters.slack.outbound.verdicts.VerdictMessages.compare", record_card)
+    team.hosts.write("node-1", "new")
+    team.hosts.write("node-2", "new")
+    await team.type(command)
+    assert await card_before_edits is not None
+
+
 async def test_a_digest_names_the_approvers_from_its_first_version(team: Team) -> None:
     team.hosts.write("node-1", "new")
     team.hosts.write("node-2", "new")

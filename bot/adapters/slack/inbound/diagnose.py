@@ -359,10 +359,10 @@ class DiagnosisCommands:
         )
         if result_post is not None:
             await self._store_verdict(report.run, result_post, message, verdict, footer, replaceable=True)
-            if not command.params:  # a run with parameters may check less than an older one did
-                with suppress(StoreUnavailable):
-                    await self._cards.verdicts.compare(report, result_post, origin.thread, replaces=True)
-        await self._cards.release(report.run)  # the cards are more urgent than the manual steps
+        await self._cards.release(report.run)  # the cards are more urgent than older messages and the manual steps
+        if result_post is not None and not command.params:  # with parameters, it may check less than an older run
+            with suppress(StoreUnavailable):
+                await self._cards.verdicts.compare(report, result_post, origin.thread, replaces=True)
         thread_content = render.build_report_thread(report, self._docs_url)
         thread_ts = origin.thread or (result_post or posted).ts
         await self._post_details(origin.channel, thread_ts, report.run, thread_content.messages, thread_content.files)

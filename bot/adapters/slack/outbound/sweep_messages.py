@@ -133,10 +133,10 @@ class SlackSweepMessages:
                 await RunThread(posted.channel, posted.ts).save(self.store, digest.run)
             else:
                 posted = await self._publish_digest(sweep, key, digest, report, pictures)
+            await self.cards.release(digest.run)
             if report is not None and not sweep.params:
                 with suppress(StoreUnavailable):  # the digest is already posted
                     await self.cards.verdicts.compare(_mark_unseen_faults_unclear(report, digest), posted)
-            await self.cards.release(digest.run)
             await self._finish_message(posted)
             return True
 
