@@ -31,7 +31,7 @@ from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
 from bot.engine.ports.on_call import NoticeRulesSource, OnCall, OnCallUnknown
-from bot.engine.ports.store import StorePort
+from bot.engine.ports.store import StorePort, Values
 
 log = structlog.get_logger()
 
@@ -173,7 +173,8 @@ class NoticeService:
             "votes": len(record.votes),
         }
         new_state = state.model_copy(update=update)
-        await self._save_state(record, new_state)
+        if not await self._replace_state(record, state, new_state):
+            return await self.state(record.change.id)
         log.info(
             "notices.told", change=record.change.id, step=str(step), people=[approver.name for approver in recipients]
         )
@@ -264,6 +265,16 @@ class NoticeService:
 
     async def _save_state(self, record: ChangeRecord, state: NoticeState) -> None:
         await self.store.put_value(value_kinds.NOTICES, record.change.id, state.model_dump(mode="json"))
+
+    async def _replace_state(self, record: ChangeRecord, old_state: NoticeState, new_state: NoticeState) -> bool:
+        """Store `new_state`, unless another bot has replaced `old_state` first. Returns whether it was stored."""
+        key = (value_kinds.NOTICES, record.change.id)
+
+        def replace_if_current(values: Values) -> Values:
+            is_current = NoticeState.model_validate(values.get(key, {})) == old_state
+            return {key: new_state.model_dump(mode="json")} if is_current else {}
+
+        return bool(await self.store.update_values([key], replace_if_current))
 
     def _lock(self, record: ChangeRecord) -> asyncio.Lock:
         return self._locks.setdefault(record.change.id, asyncio.Lock())

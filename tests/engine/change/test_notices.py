@@ -152,3 +152,21 @@ async def test_restart_does_not_repeat_notifications() -> None:
     notices = make_service(clock)
     before = await notices.advance(record)
     assert await replace(notices).advance(record) == before
+
+
+async def test_a_bot_keeps_the_notices_that_another_bot_stored_first() -> None:
+    clock = FakeClock()
+    record = make_pending_record()
+    first_bot = make_service(clock, NoticeRules())
+    first_states = []
+
+    class SlowOnCall:
+        async def list_on_call(self, *_arguments: object) -> tuple[str, ...]:
+            first_states.append(await first_bot.advance(record))
+            clock.tick(2)
+            return ()
+
+    rules = NoticeRules(on_call={"net-oncall": (SCHEDULE,)})
+    second_bot = replace(make_service(clock, rules, {OnCallKind.PAGERDUTY: SlowOnCall()}), store=first_bot.store)
+    assert [await second_bot.advance(record)] == first_states
+    assert [await first_bot.state(record.change.id)] == first_states
