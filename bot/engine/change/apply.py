@@ -196,6 +196,8 @@ def interpret_output(output: ProgramOutput | HostFailure, nonce: str, change: Ch
         return host_response.NoResponse(f"another host responded (key {output.host_key})")
     if reason := read_refusal(output.stdout, output.status):
         return host_response.RefusedOnHost("gate", reason)
+    if output.status is None and output.timed_out:
+        return host_response.NoResponse("the host did not respond in time")
     answer = host_response.parse_response(output.stdout, output.status, nonce, change.plan)
     if isinstance(answer, host_response.RefusedOnHost) and not output.root and output.root_reason:
         return host_response.RefusedOnHost(answer.code, f"{answer.reason} (not root: {output.root_reason})")

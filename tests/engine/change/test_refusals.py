@@ -248,3 +248,9 @@ def test_a_lost_answer_does_not_claim_that_the_change_was_applied() -> None:
         False,
         True,
     ]
+
+
+@pytest.mark.parametrize(("timed_out", "reason"), [(True, "did not respond in time"), (False, "the connection ended")])
+def test_a_timeout_is_not_reported_as_a_lost_connection(timed_out: bool, reason: str) -> None:
+    response = interpret_output(replace(OUTPUT, status=None, timed_out=timed_out), "n", build_change())
+    assert reason in outcome_of_answer(response, build_change(), confirming=True).reason
