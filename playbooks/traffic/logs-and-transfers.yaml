@@ -184,23 +184,38 @@ findings:
     keywords: [log access]
     let:
       logs: failing_flows.unreadable_logs
-    when: size(logs) > 0
+    when: size(logs) > 0 || failing_flows.logs_timed_out
     whole: false
     severity: info
-    summary: "{listing(logs, 3)} could not be read safely, so errors there are not reported"
+    summary:
+      - when: size(logs) == 0
+        text: the log search timed out, so some errors may not be reported
+      - when: failing_flows.logs_timed_out
+        text: "{listing(logs, 3)} could not be read safely, and the search of the other logs timed out"
+      - text: "{listing(logs, 3)} could not be read safely, so errors there are not reported"
     impact: no known impact; some logs were not searched
     resolved: all recent logs are being searched
-    cause: Only root can read these logs, and another user can replace them.
-    explanation: >-
-      Another user can write to the directory, and could replace the log with a link to any file. netdiag therefore does
-      not read it as root, and no other user that it may act as has permission.
+    cause:
+      - when: size(logs) == 0
+        text: The host did not read its recent logs within the time limit.
+      - text: Only root can read these logs, and another user can replace them.
+    explanation:
+      - when: size(logs) == 0
+        text: The search runs at low priority, and skips the remaining logs at its time limit.
+      - text: >-
+          Another user can write to the directory, and could replace the log with a link to any file. netdiag therefore
+          does not read it as root, and no other user that it may act as has permission.
     evidence:
       logs: {value: logs.take(10), label: Logs}
+      timed_out: {value: failing_flows.logs_timed_out, label: Search timed out}
     manual_steps:
-      - text: >-
+      - when: failing_flows.logs_timed_out
+        text: Run the diagnosis again when the host is less busy
+      - when: size(logs) > 0
+        text: >-
           Move the log into a directory that only root can write to, or give it to the user that writes the other logs
     notes:
-      - "This is common on Ubuntu, where the group `syslog` can write to `/var/log`."
+      - "Unreadable logs are common on Ubuntu, where the group `syslog` can write to `/var/log`."
     sources: ["protected_symlinks in https://docs.kernel.org/admin-guide/sysctl/fs.html"]
 
   - id: clients-not-accepted

@@ -13,7 +13,7 @@ from tests.shells import EACH_SYSTEM
 
 pytestmark = pytest.mark.needs("namespaces")
 
-READ_RECENT_LOGS = READ_LOGS + "read_logs"
+READ_RECENT_LOGS = READ_LOGS + "MAX_READING_SECONDS=60; read_logs"  # a busy machine can miss the usual deadline
 READ_PROCESS_LOG = READ_LOGS + 'read_own_log "$pid"'
 READ_KEEPALIVED_LOG = "PLAN=$pid\n" + keepalived_log.SCRIPT
 CONTAINER_ID = "ab" * 32
@@ -125,8 +125,11 @@ def test_a_log_with_an_odd_name_is_reported_like_any_other(host: LogHost, owner:
           write_log 4242 "/var/log/app/$name.log"
         done"""
     names = ["$(reboot)??", "*", "-n", "a?b", "c?logged?journal?9?x"]
-    script = READ_LOGS + "MAX_READING_SECONDS=60; read_logs"  # on a busy machine, five readers can exceed the deadline
-    assert list_logs(host.run(setup, script)) == [f"/var/log/app/{name}.log" for name in names]
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == [f"/var/log/app/{name}.log" for name in names]
+
+
+def test_a_search_that_skips_logs_at_its_deadline_says_so(host: LogHost) -> None:
+    assert host.run("write_log 0 /var/log/app.log", READ_LOGS + "MAX_READING_SECONDS=0; read_logs") == "out of time\n"
 
 
 def test_user_directory_cannot_expose_a_root_owned_file(host: LogHost) -> None:

@@ -332,3 +332,5 @@ class FailingFlowsFacts(PartialFacts):
     """Refused attempts at the host's own closed ports that may be a scan; at most 20."""
     unreadable_logs: list[str] = Field(default_factory=list)
     """Recently written logs that only root could read, and that another user could replace; five per owner."""
+    logs_timed_out: bool = False
+    """Whether the search of the logs reached its time limit, so that some may have been skipped."""

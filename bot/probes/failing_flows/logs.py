@@ -48,6 +48,7 @@ def split_logs(output: str, engines: ContainerEngineFacts) -> tuple[list[str], M
     unreadable_logs: list[str] = []
     other_lines: list[str] = []
     is_idle = False
+    has_timed_out = False
     for line in text.splitlines():
         if match := _MESSAGE.fullmatch(line):
             age, kind, log, count, message = match.groups()
@@ -64,6 +65,8 @@ def split_logs(output: str, engines: ContainerEngineFacts) -> tuple[list[str], M
             messages_by_kind[kind].append(entry)
         elif line.startswith("unreadable "):
             unreadable_logs.append(sanitize_text(line.removeprefix("unreadable "), MAX_LOG_NAME_LENGTH))
+        elif line == "out of time":
+            has_timed_out = True
         elif line == "idle":  # from the script of an earlier release
             is_idle = True
         else:
@@ -76,5 +79,6 @@ def split_logs(output: str, engines: ContainerEngineFacts) -> tuple[list[str], M
         "unreadable_logs": sorted(unreadable_logs),
         "logs_not_read": IDLE_REASON if is_idle else "; ".join(not_read_reasons),
         "logs_denied": are_logs_denied(output),
+        "logs_timed_out": has_timed_out,
         "idle": is_idle,
     }

@@ -45,7 +45,7 @@ summarize_logs() {
   awk -v now="$log_clock" -v quoting="$quoting" "$FIND_LIMITS" | while IFS= read -r row; do printf '%s\n' "$row"; done
 }
 
-# Prints the limits and network errors in all recent logs.
+# Prints the limits and network errors in all recent logs, and "out of time" if some may have been skipped.
 read_logs() {
   may_read logs || return 0
   find_log_directories
@@ -67,4 +67,6 @@ read_logs() {
     } | summarize_logs
   fi
   wait
+  read_centiseconds
+  [ "$centiseconds" -lt "$deadline" ] || echo 'out of time'
 }

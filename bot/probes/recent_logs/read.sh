@@ -1,10 +1,6 @@
-# Runs read_logs, which skips the remaining logs at its deadline, and reports if it got that far.
-# shellcheck disable=SC2154 # set by read_centiseconds
+# Runs read_logs, and reports if the journal cannot be read.
 
-deadline=
 read_logs
-read_centiseconds
-[ -z "$deadline" ] || [ "$centiseconds" -lt "$deadline" ] || echo 'out of time'
 
 # journalctl prints no error if it times out, or if it may read only the user's own journal.
 if [ -d /run/systemd/system ] && may_read logs >/dev/null; then

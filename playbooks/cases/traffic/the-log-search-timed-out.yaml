@@ -1,0 +1,8 @@
+about: A log search that reached its time limit is reported.
+facts:
+  units: {}
+  netns: {namespaces: {"1": {id: "1", label: host, host: true, pid: 1}}}
+  sysctl_net: {}
+  failing_flows:
+    logs_timed_out: true
+expect: {status: ok, findings: [{id: logs-not-searched, summary: the log search timed out}]}
