@@ -27,7 +27,7 @@ list_login_ports() {
   inodes=$(for pid in $(list_login_pids); do ls -l "/proc/$pid/fd"; done 2>/dev/null |
     sed -n 's/.* -> socket:[[]\([0-9]*\)[]]$/\1/p')
   [ -n "$inodes" ] || return 0
-  cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | inodes=$inodes awk '
+  cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | inodes=$inodes awk "$READ_TCP_TABLE"'
     BEGIN {
       for (n = split(ENVIRON["inodes"], inode); n; n--) held[inode[n]] = 1
     }
@@ -35,7 +35,7 @@ list_login_ports() {
       sub(/.*:/, "", $2)
       sub(/.*:/, "", $3)
     }
-    $4 == "0A" { listening[$2] = 1 }
+    is_listen_state($4) { listening[$2] = 1 }
     $4 == "01" && $10 in held { local_port[$2 ":" $3] = $2 }
     END {
       for (ports in local_port) {

@@ -3,6 +3,7 @@
 The check only observes: it sends no packets. It runs as the last step, so a failure rolls the change back at once.
 """
 
+from bot.core.visit.file_reads import READ_TCP_TABLE
 from bot.core.visit.scripts import read_script
 
 SSH_SERVERS = ("sshd", "sshd-session", "sshd-auth", "dropbear", "tinysshd", "tailscaled", "teleport")
@@ -25,6 +26,7 @@ LIST_CONNECTIONS = read_script(
     "traffic.list.sh",
     SSH_SERVERS=" ".join(SSH_SERVERS),
     MAX_ROUTES=MAX_ROUTES,
+    READ_TCP_TABLE=READ_TCP_TABLE,
     PARSE_SOCKETS=read_script(__name__, "traffic.parse_sockets.awk"),
 )
 """sh: defines `list_connections` and `look_up_routes`."""

@@ -4,6 +4,11 @@
 # hexadecimal. The tenth is the inode. For a listener, RX_QUEUE is the length of its accept queue. The table has neither
 # the limit of that queue nor the socket's drops.
 
+# Returns whether a row with this state is a listener.
+function is_listen_state(table_state) {
+  return table_state == "0A"
+}
+
 # Fills `listeners` with the rows of a table's listeners, and returns their number, or -1 if it cannot be read.
 # It stops after `most` + 1. Listeners come first, so the kernel need not walk the connections. Before Linux 4.4,
 # half-open connections are listed among them.
@@ -12,7 +17,7 @@ function read_tcp_listeners(path, most, listeners,   line, word, rows, count) {
   while (count <= most && (getline line <path) > 0) {
     if (!rows++) continue
     split(line, word)
-    if (word[4] == "0A") listeners[++count] = line
+    if (is_listen_state(word[4])) listeners[++count] = line
     else if (word[4] != "03" || rows > 10000) break
   }
   close(path)

@@ -41,7 +41,7 @@ END {
     sockets[directory]++
     if (!(inode[i] in state)) unlisted[directory]++
     else if (state[inode[i]] == "08") close_wait[directory]++
-    else if (state[inode[i]] == "0A") listening[directory]++
+    else if (is_listen_state(state[inode[i]])) listening[directory]++
   }
   for (directory in sockets) {
     print "holds", substr(directory, 7) + 0, descriptors[directory], sockets[directory], close_wait[directory] + 0,

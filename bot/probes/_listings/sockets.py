@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from bot.core.change.traffic import SSH_SERVERS
 from bot.core.text import format_first_names
+from bot.core.visit.file_reads import READ_TCP_TABLE
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Reading
 from bot.core.visit.scripts import read_script
 from bot.probes._listings.namespaces import Listing, define_probe, split_namespaces
@@ -118,7 +119,7 @@ PROBE = define_probe(
         __name__,
         "sockets.sh",
         READ_SOCKETS=read_script(__name__, "read_sockets.awk"),
-        COUNT_SOCKETS=read_script(__name__, "count_sockets.awk"),
+        COUNT_SOCKETS=READ_TCP_TABLE + read_script(__name__, "count_sockets.awk"),
     ),
     parse,
     SocketListing,

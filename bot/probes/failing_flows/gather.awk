@@ -110,7 +110,7 @@ function failing_flows_list_used(path,   line, word, rows, listens, seen) {
     if (line !~ / 0A [0-9A-F]+:|:[0-7][0-9A-F][0-9A-F][0-9A-F] 0[16] /) continue
     split(line, word)
     sub(/.*:/, "", word[2])
-    if (word[4] == "0A") {
+    if (is_listen_state(word[4])) {
       listens[word[2]] = 1
     } else if (!(word[2] in listens) && !seen[word[3]]++ && failing_flows_used++ < FAILING_FLOWS_MAX_USED) {
       say("uses " word[3])

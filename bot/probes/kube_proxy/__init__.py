@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Annotated
 
 from bot.core.text import sanitize_text
+from bot.core.visit.file_reads import READ_TCP_TABLE
 from bot.core.visit.probe import NULL_MEANS_ABSENT, Cost, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
@@ -120,7 +121,7 @@ SCRIPT = (
         REMOVE_NAMES=REMOVE_NAMES,
         HEX_ADDRESS=HEX_ADDRESS,
         STRIP_COMMENTS=STRIP_COMMENTS,
-        LIST_SERVICES=read_script(__name__, "list_services.awk"),
+        LIST_SERVICES=READ_TCP_TABLE + read_script(__name__, "list_services.awk"),
     )
 )
 

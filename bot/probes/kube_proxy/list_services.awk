@@ -89,7 +89,7 @@ function is_flushed(chain) {
 # only connections.
 function read_sockets(path,   line, word, rows) {
   while ((getline line <path) > 0 && rows++ < 3000 && split(line, word)) {
-    if (word[4] == "0A") {
+    if (is_listen_state(word[4])) {
       print "listens", word[2]
       if (sub(/^0+:/, "", word[2])) OPEN[NAMESPACE, word[2]]
     }

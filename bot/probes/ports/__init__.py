@@ -6,6 +6,7 @@ half of it. IPv4-mapped sockets count as IPv4, because they use the same ports.
 
 from collections.abc import Sequence
 
+from bot.core.visit.file_reads import READ_TCP_TABLE
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
 from bot.probes._shared.text import (
@@ -120,7 +121,7 @@ GATHER = Gather(
 SCRIPT = (
     require_tools("grep", "awk", "cat")
     + REPORT_INACCESSIBLE
-    + read_script(__name__, "count_used.sh", USABLE_RANGE=_USABLE_RANGE_AWK)
+    + read_script(__name__, "count_used.sh", READ_TCP_TABLE=READ_TCP_TABLE, USABLE_RANGE=_USABLE_RANGE_AWK)
 )
 
 _WORD_COUNTS = {"range": (7,), "group": (6, 8), "source": (6,)}

@@ -1,11 +1,6 @@
 # Counts the ephemeral ports in use, by destination and by source address.
 # shellcheck disable=SC2086 # split into words on purpose
 
-decimal='function decimal(hex,   i, value) {
-  value = 0
-  for (i = 1; i <= length(hex); i++) value = value * 16 + index("0123456789ABCDEF", substr(hex, i, 1)) - 1
-  return value
-}'
 base=/proc/sys/net/ipv4
 files="$base/ip_local_port_range $base/ip_local_reserved_ports $base/tcp_tw_reuse $base/tcp_timestamps"
 
@@ -14,7 +9,7 @@ files="$base/ip_local_port_range $base/ip_local_reserved_ports $base/tcp_tw_reus
 count_ports() {
   pid=$1 low_port=$2 high_port=$3 usable_ports=$4
   cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" |
-    awk -v limits="$pid $low_port $high_port $usable_ports" "$decimal"'
+    awk -v limits="$pid $low_port $high_port $usable_ports" "$READ_TCP_TABLE"'
     BEGIN {
       split(limits, limit, " ")
       low = limit[2] + 0
@@ -24,9 +19,9 @@ count_ports() {
     $1 ~ /^[0-9]+:$/ {
       gsub(/ 0000000000000000FFFF0000/, " ") # IPv4-mapped sockets compete for the same ports as IPv4 ones
       split($2, local, ":")
-      port = decimal(local[2])
+      port = parse_table_number(local[2])
       if (port < low || port > high) next
-      if ($4 == "0A") {
+      if (is_listen_state($4)) {
         # listeners are listed before connections
         serves[port] = 1
         next

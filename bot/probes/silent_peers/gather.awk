@@ -31,13 +31,10 @@ function silent_peers_read_table(i, name, is_large,   path, command, line, read_
   path = net(i, name) # on a long table, grep selects the same rows much faster
   command = "grep -sE ' 0(A [0-9A-F]+:[0-9A-F]+|[128] [0-9A-F]+:[0-9A-F]+ 0[14]:[0-9A-F]+) ' " path
   while ((read_status = is_large ? (command | getline line) : (getline line <path)) > 0) {
-    if (line ~ / 0A [0-9A-F]+:[0-9A-F]+ /) {
-      split(line, word)
-      listening_ports[substr(word[2], length(word[2]) - 3)] = 1
-    }
+    split(line, word)
+    if (is_listen_state(word[4])) listening_ports[substr(word[2], length(word[2]) - 3)] = 1
     if (line ~ / 0[18] [0-9A-F]+:[0-9A-F]+ /) open++
     if (line !~ / 0[128] [0-9A-F]+:[0-9A-F]+ 0[14]:/) continue
-    split(line, word)
     split(word[6], part, ":")
     tries = part[1] == "01" ? parse_table_number(word[7]) : word[9] + 0
     if (!tries) continue

@@ -226,7 +226,7 @@ function read_table(pid, name,   path, family, inode_column) {
     # the path of a unix socket can imitate a row, so only TCP may replace a state
     if (family == "tcp") state[$inode_column] = names[$4]
     else if (state[$inode_column] == "") state[$inode_column] = family
-    if (family == "tcp" && $4 == "0A") listener[$inode_column] = "listen"
+    if (family == "tcp" && is_listen_state($4)) listener[$inode_column] = "listen"
   }
   close(path)
 }

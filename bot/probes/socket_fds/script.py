@@ -1,6 +1,6 @@
 """Shell program of the `socket_fds` probe: `GATHER` selects the descriptor tables, and `SCRIPT` reads them."""
 
-from bot.core.visit.file_reads import DESCRIPTOR_COUNTS_SCRIPT
+from bot.core.visit.file_reads import DESCRIPTOR_COUNTS_SCRIPT, READ_TCP_TABLE
 from bot.core.visit.probe import Gather
 from bot.core.visit.records import READ_RECORDS
 from bot.core.visit.scripts import read_script
@@ -28,7 +28,7 @@ SCRIPT = (
     + read_script(
         __name__,
         "count_sockets.sh",
-        COUNT_SOCKETS=TCP_STATE + READ_RECORDS + read_script(__name__, "count_sockets.awk"),
+        COUNT_SOCKETS=TCP_STATE + READ_RECORDS + READ_TCP_TABLE + read_script(__name__, "count_sockets.awk"),
         LIST_DESCRIPTORS=LIST_DESCRIPTORS,
         STAT_LINES=STAT_LINES,
         LARGE=LARGE_FD_COUNT,
