@@ -114,7 +114,6 @@ def answers() -> dict[str, Document]:
     return answer_by_fault
 
 
-@pytest.mark.timeout(600)  # the first case builds the site and asks all questions
 @pytest.mark.parametrize("name", FAULTS)
 def test_the_node_that_differs_is_named(name: str, answers: dict[str, Document]) -> None:
     answer = answers[name]

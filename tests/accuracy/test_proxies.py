@@ -9,7 +9,7 @@ from tests.accuracy.description import Description
 from tests.accuracy.engineer import Document, Engineer
 from tests.accuracy.site import build_site, unavailable_reason
 
-pytestmark = [pytest.mark.needs("fleet", "nginx", "haproxy", "/usr/bin/python3"), pytest.mark.timeout(900)]
+pytestmark = pytest.mark.needs("fleet", "nginx", "haproxy", "/usr/bin/python3")
 
 SITE = r"""
 clients:

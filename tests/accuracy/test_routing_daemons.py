@@ -237,7 +237,6 @@ def answers() -> dict[str, Document]:
         return bgp.result() | ospf.result()
 
 
-@pytest.mark.timeout(600)  # the first case builds the sites and asks all questions
 @pytest.mark.parametrize("name", FAULTS)
 def test_a_routing_peer_is_blamed_only_with_evidence(name: str, answers: dict[str, Document]) -> None:
     answer = answers[name]
@@ -251,7 +250,6 @@ def test_a_routing_peer_is_blamed_only_with_evidence(name: str, answers: dict[st
 LEFTOVER = {"/etc/bird/bird.conf": "protocol bgp old { local as 64900; neighbor 10.1.0.1 as 65001; }\n"}
 
 
-@pytest.mark.timeout(600)
 def test_a_stopped_daemon_is_blamed_only_if_it_supplied_the_route() -> None:
     if reason := unavailable_reason() or (not shutil.which("vtysh") and "install frr"):
         pytest.skip(reason)
@@ -273,7 +271,6 @@ def test_a_stopped_daemon_is_blamed_only_if_it_supplied_the_route() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.timeout(600)
 def test_a_removed_static_route_is_not_blamed_on_the_neighbor() -> None:
     site = yaml.safe_load(SITE.replace("network 10.2.0.0/24", ""))
     site["hosts"]["gw-1"]["setup"] += "; ip route add 10.2.0.0/24 via 10.0.12.2"

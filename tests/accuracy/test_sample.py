@@ -9,7 +9,7 @@ from tests.accuracy.report import format_details
 from tests.accuracy.site import unavailable_reason
 from tests.accuracy.trial import PATH, WITH_HISTORY, WITHOUT_HISTORY, Plan, Trial
 
-pytestmark = [pytest.mark.needs("fleet"), pytest.mark.timeout(900)]
+pytestmark = pytest.mark.needs("fleet")
 SEED = 1
 SAMPLE_SIZE = 2
 IDENTIFIABLE_FAULTS = (

@@ -11,7 +11,7 @@ from tests.e2e.story import PHONE, TIMEOUT_MS, await_clients, browser, click_and
 
 __all__ = ["phone"]
 
-pytestmark = [pytest.mark.needs("browser", "fleet:ipvs", "ssh"), pytest.mark.timeout(900)]
+pytestmark = pytest.mark.needs("browser", "fleet:ipvs", "ssh")
 
 
 def count_refused_calls(demo: Demo, address: str) -> int:

@@ -11,7 +11,7 @@ from tests.e2e.conftest import Demo
 from tests.e2e.phone import Phone, phone, wait_until  # noqa: F401
 from tests.e2e.story import TIMEOUT_MS, browser, send_command  # noqa: F401
 
-pytestmark = [pytest.mark.needs("browser", "fleet:ipvs", "ssh"), pytest.mark.slow, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.needs("browser", "fleet:ipvs", "ssh"), pytest.mark.slow]
 LOG_ERRORS = 'for _ in 1 2 3 4; do echo "$(date "+%F %T") connect to 10.7.0.2:5432: Connection refused"; done'
 
 

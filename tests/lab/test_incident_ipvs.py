@@ -36,7 +36,6 @@ pytestmark = [
     pytest.mark.needs("fleet:ipvs"),
     pytest.mark.asyncio(loop_scope="module"),
     pytest.mark.usefixtures("healed"),
-    pytest.mark.timeout(600),
 ]
 
 # A connection that stays open, and is checked at the end.

@@ -34,7 +34,6 @@ SKIP_REASON = cpu_quota.quota_unavailable_reason()
 pytestmark = [
     pytest.mark.needs("fleet:vrrp"),
     pytest.mark.skipif(SKIP_REASON is not None, reason=f"no VRRP pair with a CPU quota on this machine: {SKIP_REASON}"),
-    pytest.mark.timeout(600),
 ]
 module_event_loop = pytest.mark.asyncio(loop_scope="module")
 

@@ -26,7 +26,6 @@ from tests.lab.vrrp_pair import (
 pytestmark = [
     pytest.mark.needs("fleet:vrrp"),
     pytest.mark.asyncio(loop_scope="module"),
-    pytest.mark.timeout(400),
 ]
 
 

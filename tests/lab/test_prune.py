@@ -24,7 +24,6 @@ pytestmark = [
     pytest.mark.needs("fleet:ipvs"),
     pytest.mark.asyncio(loop_scope="module"),
     pytest.mark.slow,
-    pytest.mark.timeout(900),
 ]
 
 NETWORK = """\

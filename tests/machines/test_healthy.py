@@ -9,12 +9,16 @@ from tests.machines.machine import Machine
 from tests.machines.web_server import PAGES, start_web_server
 
 RUNS = 10
+MAX_LOAD_SECONDS = 1500
 
 
 def test_ten_diagnoses_of_a_loaded_server_exit_0(machine: Machine, netdiag: Netdiag) -> None:
     start_web_server(machine)
     with contextlib.ExitStack() as stack:
-        loads = [stack.enter_context(clients(machine, 80, rate=50, send=http_request(page))) for page in PAGES]
+        loads = [
+            stack.enter_context(clients(machine, 80, rate=50, send=http_request(page), at_most=MAX_LOAD_SECONDS))
+            for page in PAGES
+        ]
         runs = [netdiag.cli("run", "web") for _ in range(RUNS)]
         request_counts = [load.measure(2) for load in loads]
     assert all(counts.ok and not counts.failed for counts in request_counts), request_counts

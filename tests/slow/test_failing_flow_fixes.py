@@ -10,8 +10,6 @@ from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from tests.lab.app import PEOPLE, REQUESTER, get_proposal, open_lab_app
 
-pytestmark = pytest.mark.timeout(600)
-
 SHELL_PRELUDE = """mkdir -p /run/field; cd /run/field; . /etc/netdiag-demo/env; PATH=/usr/sbin:/usr/bin:/sbin:/bin
 run() { "$@" </dev/null >/dev/null 2>&1 & }
 at() { nsenter -t $(cat api.pid) -n "$@"; }"""

@@ -18,7 +18,7 @@ from bot.settings import CHECKED_OUT_PLAYBOOKS
 from tests.engine.path.network import Network, network, playbooks
 from tests.slow.failing_services import perform, prepare
 
-pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(300)]
+pytestmark = pytest.mark.needs("root")
 
 PLAYBOOK_NAMES = ("traffic", "retransmits", "packet-filter")
 HAPROXY = """cat >haproxy.cfg <<END

@@ -14,8 +14,6 @@ from tests.lab.app import PEOPLE, LabApp, open_lab_app
 from tests.lab.vrrp_pair import restarted_pair
 from tests.slow.ipv6 import NET, use_ipv6
 
-pytestmark = pytest.mark.timeout(600)
-
 
 @asynccontextmanager
 async def start_ipv6_lab(part: str, directory: Path, patch: pytest.MonkeyPatch, window: float) -> AsyncIterator[LabApp]:

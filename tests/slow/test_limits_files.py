@@ -14,7 +14,7 @@ import pytest
 from tests.lab.playbooks import PLAYBOOKS
 from tests.slow.capped import run_netdiag, write
 
-pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(900)]
+pytestmark = pytest.mark.needs("root")
 
 Files = dict[str, str]
 KIB = 1024

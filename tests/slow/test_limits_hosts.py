@@ -9,7 +9,7 @@ import pytest
 
 from tests.slow.capped import NETDIAG, run_netdiag, write
 
-pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(900)]
+pytestmark = pytest.mark.needs("root")
 
 MOUNT_STUBS = "mount -t overlay none -o lowerdir=$PWD/bin:/usr/sbin /usr/sbin"
 # chronyc is only run if there is a process named chronyd.

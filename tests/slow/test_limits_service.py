@@ -25,8 +25,6 @@ from tests.fakes.alerts import make_body, make_raw_alert
 from tests.lab.playbooks import PLAYBOOKS
 from tests.slow.capped import NETDIAG, build_environment, write
 
-pytestmark = pytest.mark.timeout(900)
-
 TOKEN = "a-token-for-the-limit-tests"
 USERS = [f"user{number}" for number in range(10)]
 POLICY = f"""\

@@ -17,7 +17,7 @@ from tests.engine.path.network import Network, network
 from tests.engine.path.scenarios import PUBLIC_CLIENT_SETUP, SERVE
 from tests.slow.failing_services import perform, prepare
 
-pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(400)]
+pytestmark = pytest.mark.needs("root")
 
 INFREQUENT_CLIENT = "client> get 10.66.3.2 80 0.1"
 

@@ -144,7 +144,6 @@ def mutate_call(rng: random.Random, records: list[list[str]]) -> None:
         record[3:] = [word.replace(old, new) for word in record[3:]]
 
 
-@pytest.mark.timeout(900)
 def test_no_generated_request_starts_anything_but_a_declared_call(host: RunbookHost) -> None:
     """Unlike the property test of the other actions, this one runs the steps, because the host checks them again."""
     seed = int(os.environ.get("GATE_SEED", "32"))

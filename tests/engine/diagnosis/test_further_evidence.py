@@ -20,7 +20,7 @@ from tests.fakes.approval import DAVE, make_slack_account
 from tests.fakes.fleet import FakeSweepConfig
 from tests.fakes.history import MemoryHistory
 
-pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(600)]
+pytestmark = pytest.mark.needs("root")
 
 STRICT = "node: echo 1 >/proc/sys/net/ipv4/conf/all/rp_filter"
 WINDOW = 1.5

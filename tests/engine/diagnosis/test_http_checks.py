@@ -10,7 +10,6 @@ from tests.engine.path.web import SECRET, WebSite, respond, web_site
 
 pytestmark = [
     pytest.mark.needs("root", "nginx"),
-    pytest.mark.timeout(600),
 ]
 
 

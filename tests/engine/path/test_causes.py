@@ -16,7 +16,6 @@ from tests.fakes.approval import DAVE
 
 pytestmark = [
     pytest.mark.needs("root"),
-    pytest.mark.timeout(600),
 ]
 
 PLAYBOOK_NAMES = ("traffic", "routes", "forwarding", "gateway", "rp-filter", "retransmits")

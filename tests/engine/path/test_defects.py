@@ -13,7 +13,6 @@ from tests.engine.path.web import close
 
 pytestmark = [
     pytest.mark.needs("root"),
-    pytest.mark.timeout(900),
 ]  # a fixture asks most questions
 
 

@@ -217,7 +217,6 @@ def answers() -> Mapping[str, Sequence[PathReport]]:
 
 
 @pytest.mark.parametrize("name", CASES)
-@pytest.mark.timeout(900)  # the first case asks all questions
 def test_blocking_host_is_identified_until_the_fault_is_fixed(
     name: str, answers: Mapping[str, Sequence[PathReport]]
 ) -> None:

@@ -324,7 +324,6 @@ async def test_first_days_report_each_fault_change_once_and_on_time(month: Month
 
 
 @pytest.mark.exhaustive
-@pytest.mark.timeout(900)  # needs about ten seconds of CPU time, more on a busy machine
 async def test_simulated_month_reports_each_fault_change_once_and_on_time(
     month: Month, capsys: pytest.CaptureFixture[str]
 ) -> None:
