@@ -101,8 +101,8 @@ def visit_host(shell: str, seed: int | None, traces: Path | None = None) -> Visi
     """Without a seed, the tenants use plain names. With `traces`, strace writes to a subdirectory for each visit."""
     plans = plan_visits()
     directories = {name: tempfile.mkdtemp(dir=traces) for name in plans} if traces else {}
-    if traces:  # strace slows every probe down
-        plans = {name: [replace(probe, timeout=60) for probe in probes] for name, probes in plans.items()}
+    # strace and other tests slow every probe down
+    plans = {name: [replace(probe, timeout=60) for probe in probes] for name, probes in plans.items()}
     programs = {name: _compose(probes) for name, probes in plans.items()}
     with tempfile.TemporaryDirectory() as scratch, _create_cgroup() as cgroup:
         request = {"shell": shell, "seed": seed, "programs": programs, "traces": directories}
