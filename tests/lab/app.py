@@ -56,6 +56,6 @@ async def open_lab_app(fleet: Fleet, state: Path, window: float = 2.0) -> AsyncI
 def get_proposal(report: HostReport, finding: str, action: str) -> Proposal:
     """Return the proposal of an action for a finding. It must not be refused."""
     matches = [proposal for proposal in report.proposals if proposal.for_ == finding and proposal.action == action]
-    assert len(matches) == 1, [(proposal.for_, proposal.action, proposal.refused) for proposal in report.proposals]
+    assert len(matches) == 1, report.model_dump_json(include={"findings", "undecided", "proposals"})
     assert matches[0].refused is None, matches[0].refused
     return matches[0]
