@@ -198,6 +198,8 @@ class MemoryHistory:
     def _round_trip_fault(self, fault: Fault, *, merge_notifications: bool = True) -> Fault:
         """Through JSON and back, as a database would: nothing survives that could not be stored."""
         stored = self.stored_faults.get((fault.host, fault.fingerprint))
+        if stored:
+            fault = fault.model_copy(update={"last": max(fault.last, stored.last)})
         if stored and not merge_notifications:
             return Fault.model_validate_json(fault.model_copy(update={"told": stored.told}).model_dump_json())
         return Fault.model_validate_json(merge_notified(fault, stored.told if stored else {}).model_dump_json())

@@ -367,6 +367,14 @@ async def test_stale_run_does_not_restore_a_released_notification(history: Fleet
     assert [(fault.streak, fault.told) for fault in await history.faults()] == [(2, {})]
 
 
+async def test_an_earlier_reading_of_another_process_keeps_the_time_last_seen(history: FleetHistory) -> None:
+    await history.save_results(make_visit_results(faults=[make_fault(last=after_start(60))]))
+    earlier_results = make_visit_results(faults=[make_fault(last=after_start(59))])
+    await history.save_results(earlier_results)
+    assert await history.save_evaluation(await history.claim(make_sweep_run(), lease=LEASE_SECONDS), earlier_results)
+    assert [fault.last for fault in await history.faults()] == [after_start(60)]
+
+
 async def test_visit_keeps_the_newest_notification_of_each_channel(history: FleetHistory) -> None:
     await history.save_results(make_visit_results(faults=[make_fault()]))
     await history.put_faults([make_fault(told={"C1": make_notified(at=after_start(10))})])

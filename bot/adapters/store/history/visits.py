@@ -105,13 +105,18 @@ async def get_faults(
 FaultMerger = Callable[[Fault, Fault], Fault]
 
 
+def _keep_last_seen(incoming: Fault, stored: Fault) -> Fault:
+    """Another process may have stored a later reading since this one loaded the fault."""
+    return incoming.model_copy(update={"last": stored.last}) if stored.last > incoming.last else incoming
+
+
 def _keep_stored_notifications(incoming: Fault, stored: Fault) -> Fault:
     """Take the new fault, but keep the stored notifications: only the process that sends them updates those."""
-    return incoming.model_copy(update={"told": stored.told})
+    return _keep_last_seen(incoming, stored).model_copy(update={"told": stored.told})
 
 
 def _merge_notifications(incoming: Fault, stored: Fault) -> Fault:
-    return merge_notified(incoming, stored.told)
+    return merge_notified(_keep_last_seen(incoming, stored), stored.told)
 
 
 def _update_notifications(incoming: Fault, stored: Fault) -> Fault:
