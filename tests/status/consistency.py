@@ -11,7 +11,7 @@ from bot.core.change.approval import ChangeState
 from bot.core.report.report import Finding, Status
 from bot.core.status.change import is_finished
 from bot.engine.ports import value_kinds
-from tests.status.team import HOSTS, IMPACT, RECOVERY_TEXT, Team, message_text
+from tests.status.team import APPROVAL_TTL_SECONDS, HOSTS, IMPACT, RECOVERY_TEXT, Team, message_text
 from tests.support.slack_bot import actions
 
 
@@ -63,7 +63,8 @@ async def check_messages(team: Team) -> AsyncIterator[str]:
 
 
 async def wait_until_consistent(team: Team, events: list[str]) -> None:
-    deadline = time.monotonic() + 45
+    # Two bots in one process are slow on a busy machine. A missing card must be noticed before its change expires.
+    deadline = time.monotonic() + APPROVAL_TTL_SECONDS * 0.75
     while True:
         await asyncio.sleep(0.3)
         contradictions = [claim for check in (check_cards, check_messages) async for claim in check(team)]
