@@ -22,7 +22,8 @@ def test_ten_diagnoses_of_a_loaded_server_exit_0(machine: Machine, netdiag: Netd
         runs = [netdiag.cli("run", "web") for _ in range(RUNS)]
         request_counts = [load.measure(2) for load in loads]
     assert all(counts.ok and not counts.failed for counts in request_counts), request_counts
-    assert [run.stdout + run.stderr for run in runs if run.status] == []
+    for run in runs:
+        assert run.status == 0, run.stdout + run.stderr
     assert netdiag.pending() == []
 
 
