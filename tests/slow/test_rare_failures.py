@@ -1,5 +1,6 @@
 """A client that tries once in ten seconds is enough to show an outage, on a real kernel and through the gate."""
 
+import asyncio
 from dataclasses import dataclass, field
 
 import pytest
@@ -11,7 +12,8 @@ from bot.core.report.report import HostReport, Severity
 from bot.core.visit.snapshot import Snapshot
 from bot.core.visit.totals import Comparison, VisitTotals
 from bot.engine.diagnosis.observe import diagnose_host
-from bot.engine.diagnosis.traffic_history import compare_traffic
+from bot.engine.diagnosis.traffic_history import compare_traffic, run_variant
+from bot.probes.failing_flows.follow_up import RARE_FAILURES
 from bot.settings import CHECKED_OUT_PLAYBOOKS
 from tests.engine.path.network import Network, network
 from tests.engine.path.scenarios import PUBLIC_CLIENT_SETUP, SERVE
@@ -69,6 +71,17 @@ async def test_a_destination_that_stops_working_is_a_warning_until_it_works_agai
         assert await client.list_outages() == [("10.66.3.2", 80)]
         await perform(net, f"{rule.partition(' ')[0]} iptables-legacy -F")
         assert await client.list_outages() == []
+
+
+@pytest.mark.parametrize("delay", [1, 12])
+async def test_the_extended_sample_sees_a_blocked_attempt_near_its_start_and_end(delay: int) -> None:
+    async with network() as net, asyncio.TaskGroup() as tasks:
+        await prepare(net, SERVE, "client: iptables-legacy -A OUTPUT -j DROP")
+        service = net.service()
+        sample = tasks.create_task(run_variant(service.observer, service.inventory.hosts["client"], RARE_FAILURES))
+        for step in (f"wait {delay}", "client> get 10.66.3.2 80 0.01"):
+            await perform(net, step)
+        assert [(flow.to, flow.port) for flow in (await sample).flows] == [("10.66.3.2", 80)]
 
 
 async def test_destination_that_never_worked_raises_no_warning() -> None:

@@ -7,14 +7,19 @@ listen_for_errors | {
   prepare_unprivileged
   states='state listening state syn-sent' count_held=0
   echo "in $NETNS_SELF"
-  # A SYN that the host's own firewall drops is never seen as a packet.
-  for _ in 1 2 3 4 5 6; do
-    sleep $((LISTENING_SECONDS / 6))
+  # A SYN that the host's own firewall drops is never seen as a packet. Its socket shows the failure only from the
+  # first retransmission, after a second, until the client gives up.
+  IFS=. read -r uptime _ </proc/uptime
+  deadline=$((uptime + LISTENING_SECONDS))
+  while [ "$uptime" -lt $deadline ]; do
+    sleep 1
+    IFS=. read -r uptime _ </proc/uptime
     case $(list_sockets) in
       *"group unanswered "*)
         rows=$(list_sockets holders | grep '^group ')
         printf '%s\n' "$rows"
         print_processes "$rows"
+        sleep 1 # listing the holders reads the descriptors of every process
         ;;
     esac
   done
