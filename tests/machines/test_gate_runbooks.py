@@ -96,7 +96,7 @@ class Slack:
             )
 
         try:
-            return wait_for(search, f"a message with {texts}", 90)
+            return wait_for(search, f"a message with {texts}", 180)  # a sweep may take over a minute to start
         except TimeoutError as error:
             error.add_note("\n".join(json.dumps(message["blocks"]) for message in self.read()))
             raise
