@@ -125,7 +125,7 @@ async def resume(trial: Trial) -> None:
 
 
 SMALL_VAR = """
-mkdir -p /chaos/var && mount -t tmpfs -o size=1m,mode=755 tmpfs /chaos/var
+mkdir -p /chaos/var && mount -t tmpfs -o size=16m,mode=755 tmpfs /chaos/var
 cp -a /var/lib/. /chaos/var/ && mount --move /chaos/var /var/lib
 """
 FILL_DISK = "dd if=/dev/zero of={0}/filler bs=4k 2>/dev/null; ! echo room 2>/dev/null >{0}/room"
