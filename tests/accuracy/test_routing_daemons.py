@@ -281,3 +281,17 @@ def test_a_removed_static_route_is_not_blamed_on_the_neighbor() -> None:
         answer = engineer.run_json("path", "client-1", "10.2.0.1:80")
     assert (answer["broken_at"], answer["cause"]["id"]) == ("gw-1", "path-recent-change"), answer["summary"]
     assert [hop["host"] for hop in answer["hops"] if hop["state"] == "bad"] == ["gw-1"]
+
+
+@pytest.mark.slow
+def test_a_blackhole_route_on_the_return_path_is_not_blamed_on_the_daemon() -> None:
+    with build_site(Description.model_validate(yaml.safe_load(SITE))) as site:
+        engineer = Engineer.install(site, "routing")
+        site.run(Namespace("gw-1"), "ip route replace blackhole 10.1.0.0/25")
+        # Without a route to the client, gw-1 might not answer its ARP requests.
+        site.run(Namespace("gw-1"), "sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.eth0.rp_filter=0")
+        site.start_traffic([*site.description.clients] * 8)
+        [server] = engineer.run_json("run", "gw-2")["hosts"]
+    [cause] = [finding for finding in server["findings"] if finding["severity"] == "critical"]
+    assert cause["evidence"]["path_finding"] == "path-no-route", cause["summary"]
+    assert "blackhole" in cause["summary"]

@@ -94,6 +94,8 @@ async def add_late_route_defect(
         leg = Leg(hop.namespace, route.to, route.forth, route.source, route.card)
         if sysctl_defects := [(hop.namespace, defect) for defect in check_sysctls(config, leg)]:
             return await attach_defects(inspector, hops, sysctl_defects, attempts)
+        if not _has_no_route(layout, leg):
+            return list(hops)  # a route or rule matches, such as a blackhole, so no daemon has failed to supply one
     defect = await find_daemon_defect(inspector, search, layout, hop.namespace, route.to)
     if defect is None or defect[1].kind is DefectKind.NO_ROUTE:
         return list(hops)
