@@ -1,15 +1,16 @@
 """Loads what the status model (`bot.core.status`) needs from the store. Every function raises StoreUnavailable."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.faults.observation import CheckedScope, observe_faults
 from bot.core.report.report import SEVERITY_RANK, HostReport, OpenFinding
+from bot.core.report.verdict import FindingRef
 from bot.core.status.change import ChangeStatus, Records, change_status, list_related
 from bot.core.status.finding import PRESENT_STATES, FindingStatus, finding_status, is_cause
-from bot.core.status.fix import follow_fixes
-from bot.core.timestamps import format_timestamp
+from bot.core.status.fix import FixProgress, follow_fixes
+from bot.core.timestamps import EPOCH, format_timestamp
 from bot.engine.ports.store import FleetHistory, StorePort
 
 MAX_CHANGES = 500
@@ -38,18 +39,18 @@ async def read_findings(
 ) -> Sequence[FindingStatus]:
     """The status of the faults of these hosts, or of all. `since` includes the faults that ended after it."""
     faults = await history.faults(hosts=hosts, since=since)
-    applied_records: Sequence[ChangeRecord] = ()
-    if faults and store is not None:
-        host = hosts[0] if hosts and len(hosts) == 1 else None
-        applied_records = await store.list(
-            states=(ChangeState.DONE, ChangeState.REVERTED), host=host, limit=MAX_CHANGES
-        )
-    # applied changes no longer expire, so the time does not matter
-    if faults:
-        fixes = follow_fixes({record.change.id: record for record in reversed(applied_records)}, faults[0].last)
-    else:
-        fixes = {}
+    fixes = await read_applied_fixes(store, hosts) if faults and store is not None else {}
     return [finding_status(fault, fixes.get((fault.host, fault.fingerprint), ())) for fault in faults]
+
+
+async def read_applied_fixes(
+    store: StorePort, hosts: Sequence[str] | None
+) -> Mapping[FindingRef, Sequence[FixProgress]]:
+    """The recent fixes that were applied, by finding. It can include other hosts than these."""
+    host = hosts[0] if hosts and len(hosts) == 1 else None
+    records = await store.list(states=(ChangeState.DONE, ChangeState.REVERTED), host=host, limit=MAX_CHANGES)
+    # applied changes no longer expire, so the time does not matter
+    return follow_fixes({record.change.id: record for record in reversed(records)}, EPOCH)
 
 
 async def read_still_open(

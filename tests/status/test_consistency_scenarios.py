@@ -67,6 +67,26 @@ async def test_rollback_removes_the_fixed_status_from_every_message(team: Team) 
     await team.slack.wait_until(lambda: "rolled back" in message_text(team.slack.messages(team.slack.dm("bob"))[0]))
 
 
+async def test_host_is_unknown_after_the_rollback_of_a_fix_that_no_diagnosis_preceded(team: Team) -> None:
+    await team.type("propose node-3 value.set value=new because INC-1")
+    fix = await team.approve()
+    await wait_until_consistent(team, [])
+    await team.type("node-3")
+    await team.wait_for_message("node-3 is healthy")
+    await team.press("alice", fix, "change.revert")
+    await team.approve()
+    await team.wait_until(lambda: team.changes("reverted"))
+    assert await team.status("node-3") is Status.UNKNOWN
+    await team.type("node-3 dns")
+    await team.wait_for_message("node-3: DNS is fine")
+    assert await team.status("node-3") is Status.UNKNOWN
+    await wait_until_consistent(team, [])
+    team.hosts.write("node-3", "new")
+    team.clock.offset_seconds += 2
+    await team.app.operations.diagnose(RunRequest(Actor("assistant", "alice/x"), "node-3"), lambda _progress: None)
+    assert await team.status("node-3") is Status.OK
+
+
 async def test_notices_keep_updating_if_their_card_is_rendered_during_a_poll(team: Team) -> None:
     await team.type("node-3")
     fix = await team.approve()

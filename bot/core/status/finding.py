@@ -128,7 +128,8 @@ def host_status(visit: HostState, findings: Sequence[FindingStatus], *, complete
     for fault, state in causes_with_state:
         if fault.event and state is FindingState.RESOLVED and fault.event.found >= visit.at:
             return HostState(Status(fault.event.severity), visit.at, fault.event.summary)
-    if any(state is FindingState.ROLLED_BACK for _, state in causes_with_state):
+    rolled_back_faults = [finding.fault for finding in findings if finding.state is FindingState.ROLLED_BACK]
+    if any(fault is None or is_cause(fault) for fault in rolled_back_faults):
         return HostState(Status.UNKNOWN, visit.at, "not diagnosed since a fix was rolled back")
     for finding in findings:
         if finding.fault and finding.state in PRESENT_STATES and is_coverage_gap(finding.fault):
