@@ -70,7 +70,7 @@ async def test_rollback_removes_the_fixed_status_from_every_message(team: Team) 
 async def test_host_is_unknown_after_the_rollback_of_a_fix_that_no_diagnosis_preceded(team: Team) -> None:
     await team.type("propose node-3 value.set value=new because INC-1")
     fix = await team.approve()
-    await wait_until_consistent(team, [])
+    await team.wait_for_message("The problem is fixed")
     await team.type("node-3")
     await team.wait_for_message("node-3 is healthy")
     await team.press("alice", fix, "change.revert")
