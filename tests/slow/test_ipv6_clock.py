@@ -15,12 +15,15 @@ UNPRIVILEGED = "setpriv --bounding-set -sys_time --inh-caps -sys_time"
 """Without CAP_SYS_TIME, a daemon cannot set the machine's clock."""
 CHRONY = "chronyd {} -x -U -u root 'local stratum 8' 'pidfile /run/chronyd.pid' 'bindcmdaddress /'"
 NTP = "ntpd {} -c $PWD/ntp.conf -p /run/ntpd.pid"
+CLIENTS = {"chronyd": "chronyc", "ntpd": "ntpq"}
 NTP_CONF = "disable ntp\ndisable kernel\nrestrict 127.0.0.1\nrestrict ::1\nserver ::1\nserver 127.0.0.1\n"
 
 
 def read_clock(directory: Path, daemon: str) -> dict[str, Any]:
-    if not shutil.which(program := daemon.partition(" ")[0]):
-        pytest.skip(f"needs {program}")
+    server = daemon.partition(" ")[0]
+    for program in (server, CLIENTS[server]):
+        if not shutil.which(program):
+            pytest.skip(f"needs {program}")
     write(directory / "inventory/hosts.yaml", "hosts: {a: {transport: local}}\n")
     write(directory / "ntp.conf", NTP_CONF)
     result = run_netdiag(directory, "run", "a", "clock", "--format", "json", before=f"{UNPRIVILEGED} {daemon}; sleep 2")
