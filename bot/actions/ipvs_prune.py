@@ -9,7 +9,6 @@ when it restarts, and when the server's health check recovers.
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
-from typing import Any
 
 from pydantic import Field
 
@@ -19,6 +18,7 @@ from bot.actions._common import (
     enter_namespace,
     require_facts_of_namespace,
 )
+from bot.actions._ipvs_targets import DEAD_MARK, IN_USE_MARK, complete_service, list_real_servers, mark_server
 from bot.actions._ipvs_text import (
     describe_impact,
     describe_persistence,
@@ -30,7 +30,7 @@ from bot.actions._ipvs_text import (
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
-from bot.core.change.guide import Guide, Target
+from bot.core.change.guide import Guide
 from bot.core.change.ipvs_use import IN_USE, IPVS_UNUSED_COMMAND, Use
 from bot.core.hosts.expected import normalize_ipvs
 from bot.core.report.report import Risk
@@ -48,16 +48,13 @@ from bot.probes.ipvs_servers import (
     format_target,
 )
 from bot.probes.kube_proxy import KubeProxyFacts
-from bot.probes.netns import Namespace, NetnsFacts
+from bot.probes.netns import Namespace
 
 SYNC_SECONDS = 31
 """Seconds, a little more than kube-proxy's usual sync period. Some versions, such as 1.34.3, sync only when something
 changes, so the result says whether a sync happened."""
 UNCHANGED_SECONDS = 60
 """A server must be unchanged this long before its removal, because somebody may just have added it."""
-
-DEAD_MARK = "dead"
-IN_USE_MARK = "in use"
 
 FORWARD_FLAGS = {"Masq": "-m", "Route": "-g", "Tunnel": "-i"}
 """Every command needs this option. Without it, `ipvsadm -e` changes NAT to direct routing without a warning."""
@@ -92,38 +89,6 @@ class IpvsPrune(NamespaceParams):
     """Address, port and protocol of the virtual service: "10.108.152.210:6379/tcp"."""
     real_server: str = Field(max_length=80)
     """Address and port of the real server: "172.26.6.185:80"."""
-
-
-def complete_service(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
-    """Add the protocol of the virtual service, if only one fits: people type "10.108.152.210:6379"."""
-    facts = snapshot.facts("ipvs")
-    services = {server.service for server in facts.real_servers} if isinstance(facts, IpvsFacts) else set()
-    matches = [service for service in services if service.rpartition("/")[0] == raw_params["service"]]
-    return {**raw_params, "service": matches[0]} if len(matches) == 1 else raw_params
-
-
-def list_real_servers(snapshot: Snapshot) -> Sequence[Target]:
-    facts = snapshot.facts("ipvs")
-    netns_facts = snapshot.facts("netns")
-    if not isinstance(facts, IpvsFacts) or not isinstance(netns_facts, NetnsFacts):
-        return ()
-    host_netns_ids = {namespace.id for namespace in netns_facts.namespaces.values() if namespace.host}
-    targets = []
-    for server in sorted(facts.real_servers, key=lambda server: server.service):
-        params = {"service": server.service, "real_server": server.address}
-        if server.netns not in host_netns_ids:
-            params["netns"] = server.netns
-        targets.append(Target(params, f"weight {server.weight}, {server.established} open", _mark(server)))
-    return sorted(targets, key=lambda target: (DEAD_MARK, "", IN_USE_MARK).index(target.mark))
-
-
-def _mark(server: RealServer) -> str:
-    """Judge a server from the table alone. UDP flows prove nothing, because a dead server has them too."""
-    completed = 0 if server.service.endswith("/udp") else server.entries - server.failed
-    if server.established or completed:
-        return IN_USE_MARK
-    is_failing = server.refused or server.unanswered or server.syn_recv
-    return DEAD_MARK if is_failing and not server.accepted else ""
 
 
 def build_use_probe(changes: Sequence[IpvsPrune]) -> Probe[IpvsServersFacts]:
@@ -248,7 +213,7 @@ def _reason_to_keep(server: RealServer, usage: ServerUse | None, others: Sequenc
         return f"{state} although it is drained, and a removal would cut those clients off: {advice}"
     if server.weight == 0:
         return f"{state} although it is drained (weight 0): wait until its clients have gone"
-    if others and all(_mark(other) == DEAD_MARK for other in others):
+    if others and all(mark_server(other) == DEAD_MARK for other in others):
         return f"{state}, and the other real servers of {server.service} are failing"
     return None
 
@@ -311,7 +276,7 @@ def _build_plan(
         f"Watches for another {SYNC_SECONDS} s.",
     )
     re_add_warning, persistence_advice = describe_persistence(server, table)
-    has_spare = any(other.accepted or _mark(other) == IN_USE_MARK for other in others)
+    has_spare = any(other.accepted or mark_server(other) == IN_USE_MARK for other in others)
     impact = describe_impact(usage, server, only_drain=only_drain, has_spare=has_spare)
     return Plan(
         steps=(*change_steps, *[script(WATCH_ABSENCE, str(SYNC_SECONDS))] * sync_periods),
