@@ -31,7 +31,12 @@ def _omit_if_empty(default: Any = "", **limits: Any) -> Any:
 
 
 class HostCheck(FrozenModel):
-    """A read of the host and its expected output (blanks at both ends trimmed, runs of blanks as one space)."""
+    """A read of the host and its expected output (blanks at both ends trimmed, runs of blanks as one space).
+
+    If a precondition fails, users read one sentence about the first that failed, and the raw output only in the
+    details. `if_mismatch` and `if_error` supply that sentence. The checks in `Plan.verify` need it too, because they
+    are the preconditions of the rollback.
+    """
 
     about: str
     """A label for the value that is read: "net.core.somaxconn in shop"."""
@@ -40,6 +45,14 @@ class HostCheck(FrozenModel):
     compare: CompareMode = CompareMode.EQUALS
     namespace: str = _omit_if_empty()
     """The label of the network namespace, if this check reads the configuration entry that the change sets."""
+    if_mismatch: str = _omit_if_empty()
+    """What another output means: "10.0.2.2:80 no longer has weight 0". `{found}` stands for the output. Without this,
+    the sentence is "ABOUT is 256, not 128" for numbers and single words, and otherwise "ABOUT has changed"."""
+    if_error: str = _omit_if_empty()
+    """What it means if the command fails: "process 812 has exited". The default is "ABOUT could not be read"."""
+    guard: bool = _omit_if_empty(False)
+    """Marks a precondition that makes the change safe, but is about something that the change does not alter. The host
+    tests it just before the steps, and no rollback depends on it. Never repeat it in `Plan.verify`."""
 
 
 class Undo(FrozenModel):
@@ -57,6 +70,8 @@ class Undo(FrozenModel):
     runs: Argv = _omit_if_empty(())
     readable: tuple[tuple[str, ...], ...] = _omit_if_empty(())
     """These five are like those of `Plan`."""
+    guards: tuple[HostCheck, ...] = _omit_if_empty(())
+    """Set by netdiag in a rollback, because rolling that back applies the original change again."""
 
 
 class Plan(FrozenModel):
@@ -66,7 +81,10 @@ class Plan(FrozenModel):
 
     1. `precondition`, `steps`, `verify`: when the change is applied.
     2. `verify`, `lasting`, `lasts`: when it is confirmed over a new connection, and again if the answer was lost.
-    3. `inverse`, `precondition`: when it is rolled back, before or after the confirmation.
+    3. `inverse`, `precondition` without its guards: when it is rolled back, before or after the confirmation.
+
+    A requested rollback runs only if `verify` still holds. So `verify` reads what the steps altered and the identity of
+    the target, and nothing else. Any other condition is a precondition with `HostCheck.guard`.
 
     Persistence belongs in `lasting`, so that a host that is cut off by the change reboots without it. For a file in
     /etc/sysctl.d: `precondition` checks that it is absent, `lasting` writes it, `lasts` reads its line, `inverse`
@@ -118,6 +136,11 @@ class Plan(FrozenModel):
     readable: tuple[tuple[str, ...], ...] = _omit_if_empty(())
     """For each script among `steps` and `lasting`, in order: the lines that an operator would type instead, such as
     "kill -TERM 812". Every other command is always shown as it is."""
+
+    @property
+    def old_state(self) -> tuple[HostCheck, ...]:
+        """The preconditions that hold again after a rollback."""
+        return tuple(check for check in self.precondition if not check.guard)
 
     @property
     def shown_steps(self) -> tuple[Argv, ...]:

@@ -49,7 +49,7 @@ main() {
   require_deadline
   if read_state; then answer 12 seen "$STATE" "$STATE_TIME"; fi
   if was_started; then answer 12 seen begun 0; fi
-  if ! PRE; then
+  if ! may_start; then
     [ -z "$CHECK_NOT_STARTED" ] || refuse unread 'the host could not be read: it cannot start a process'
     create_entry stale
     sync_ledger

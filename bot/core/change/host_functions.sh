@@ -3,6 +3,7 @@
 # host_program.py and gate.awk generate the plan's functions, which call `check` and `act`: PRE (preconditions), POST
 # (verification), SAME (invariants), STEPS, INVERSE, LASTING (persistence steps) and LASTS (their checks). They also set
 # the timeouts WAIT (lock), LOOK (check), STEP, SETTLE (verification) and WITHIN (confirmation).
+# GUARDS has the positions of the preconditions that matter only before the steps. PRE skips those in SKIPPED.
 # shellcheck disable=SC2034 # read by other parts of the program: STATE, STATE_TIME, CHECK_NOT_STARTED, TIMED_OUT
 
 umask 077
@@ -11,7 +12,7 @@ unset IFS
 export LC_ALL LANG PATH
 trap : HUP INT TERM PIPE
 ENTRY="$LEDGER/$ID"
-P= FAILED_CHECKS= CHECK_NOT_STARTED= IS_ROLLBACK= BOOT_TIME=
+P= FAILED_CHECKS= CHECK_NOT_STARTED= IS_ROLLBACK= BOOT_TIME= SKIPPED=${GUARDS:-}
 NL='
 '
 
@@ -353,6 +354,7 @@ run_read_only() {
 check() {
   kind=$1 index=$2 compare=$3 expected=$4
   shift 4
+  case "$kind  $SKIPPED " in "pre "*" $index "*) return 0 ;; esac
   yield_lock_if_due
   run_read_only "$@"
   case $STATUS in '' | 125) CHECK_NOT_STARTED=yes ;; esac
@@ -372,6 +374,14 @@ check() {
   [ "$passed" = 1 ] || FAILED_CHECKS="$FAILED_CHECKS$* (exit ${STATUS:-?}): $STDOUT$NL"
   add_to_answer look "$kind" "$index" "$passed" "${STATUS:-126}" "$printed" "$errors"
   [ "$passed" = 1 ]
+}
+
+# may_start: succeed if all preconditions hold, including the guards.
+may_start() {
+  SKIPPED=
+  PRE
+  start_status=$? SKIPPED=${GUARDS:-}
+  return "$start_status"
 }
 
 # act KIND INDEX ARGV...: run one step. 4 KB are preallocated for its output, so that a full /run cannot make it fail.

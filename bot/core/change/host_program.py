@@ -154,6 +154,11 @@ def invariant_checks(plan: Plan) -> tuple[HostCheck, ...]:
     return tuple(check for check in plan.precondition if check in plan.verify)
 
 
+def format_guards(plan: Plan) -> str:
+    """The positions of the guards among the preconditions: "2 3"."""
+    return " ".join(str(index) for index, check in enumerate(plan.precondition) if check.guard)
+
+
 def persistence_checks(plan: Plan) -> tuple[HostCheck, ...]:
     return plan.lasts if plan.lasting else ()
 
@@ -187,7 +192,9 @@ def _define_settings(change: Change, nonce: str, layout: HostLayout) -> str:
     settings = _format_assignments(
         NONCE=nonce, ID=change.id, STEP=step_timeout_seconds, WITHIN=change.confirm_within, REVERSIBLE=rollback_tool
     )
-    target_settings = _format_assignments(NAMESPACES=_format_netns_links(change.plan), REVERTS=change.reverts or "")
+    target_settings = _format_assignments(
+        NAMESPACES=_format_netns_links(change.plan), REVERTS=change.reverts or "", GUARDS=format_guards(change.plan)
+    )
     return f"{settings}\n{target_settings}\n{_define_layout(layout)}"
 
 

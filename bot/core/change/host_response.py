@@ -5,9 +5,10 @@ duplicated, malformed or unrelated one becomes `NoResponse`: the outcome is unkn
 """
 
 import re
-from dataclasses import dataclass, replace
+from collections.abc import Iterable
+from dataclasses import dataclass, field, replace
 
-from bot.core.change.change import HostCheck, Plan
+from bot.core.change.change import CompareMode, HostCheck, Plan
 from bot.core.change.host_program import collapse_blanks
 from bot.core.change.script_output import read_script_output
 from bot.core.text import sanitize_text
@@ -21,6 +22,8 @@ class CheckResult:
     output: str
     passed: bool
     status: int = 0
+    explanation: str = field(default="", compare=False)
+    """If it failed: what that means, as a sentence."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,7 +154,15 @@ _FAILURE_REASONS = {
 _LEDGER_STATES = frozenset(
     "none intent begun underway applied confirmed reverted failed unrestored stale void absent".split()  # noqa: SIM905
 )
+_FIRST_SHELL_STATUS = 124
 _HEX = re.compile(r"-|(?:[0-9a-f]{2})+")
+_PLAIN_VALUE = re.compile(r"[0-9]+( [0-9]+){0,7}|[a-z][a-z0-9_]{0,30}")
+
+
+def explain_failed_checks(results: Iterable[CheckResult]) -> str:
+    """The sentence for the first check that failed, or "". The later ones often fail only as a consequence."""
+    sentences = (result.explanation or f"{result.subject} has changed" for result in results if not result.passed)
+    return next(sentences, "")
 
 
 def parse_response(stdout: bytes, status: int | None, nonce: str, plan: Plan) -> HostResponse:
@@ -237,11 +248,27 @@ def _parse_check_results(lines: list[list[str]], kind: str, checks: tuple[HostCh
             _, _, index, passed_flag, status, stdout_hex, stderr_hex = line
             check = checks[int(index)]
             output = sanitize_text(collapse_blanks(check.expect), 500) if stdout_hex == "=" else _decode_hex(stdout_hex)
+            stderr = _decode_hex(stderr_hex) if status != "0" else ""
+            passed = passed_flag == "1"
+            explanation = "" if passed else _explain_failed_check(check, output, int(status), stderr)
             if not output and status != "0":
-                stderr = _decode_hex(stderr_hex) or "nothing"
-                output = f"({stderr}, exit {int(status)})"
-            results_by_index[int(index)] = CheckResult(check.about, output, passed_flag == "1", int(status))
+                output = f"({stderr or 'nothing'}, exit {int(status)})"
+            results_by_index[int(index)] = CheckResult(check.about, output, passed, int(status), explanation)
     return tuple(results_by_index[index] for index in sorted(results_by_index))
+
+
+def _explain_failed_check(check: HostCheck, output: str, status: int, stderr: str) -> str:
+    if status:
+        # From 124, the status is about the time limit or the start of the command, and says nothing about the target.
+        meaning = check.if_error if status < _FIRST_SHELL_STATUS else ""
+        return meaning or f"{check.about} could not be read ({stderr or f'exit {status}'})"
+    if check.if_mismatch:
+        return check.if_mismatch.replace("{found}", output or "empty")
+    expected = collapse_blanks(check.expect)
+    if not (_PLAIN_VALUE.fullmatch(output) and _PLAIN_VALUE.fullmatch(expected)):
+        return f"{check.about} has changed"
+    contrast = f", not {expected}" if check.compare is CompareMode.EQUALS else ""
+    return f"{check.about} is {output}{contrast}"
 
 
 def _require_all_passed(

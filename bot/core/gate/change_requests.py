@@ -21,6 +21,8 @@ def format_change_request(
     """A request about a change. "check" only asks whether the host's limits allow it."""
     times = (now, host_program.step_timeout(change.plan), change.confirm_within)
     header = (verb, nonce, change.id, change.reverts or "", *map(str, times))
+    if guards := host_program.format_guards(change.plan):
+        header = (*header, guards)
     return join_records(header, *_list_records(change, actions.get(change.action)))
 
 

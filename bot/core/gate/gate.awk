@@ -385,7 +385,8 @@ function read_ledger_entry(id, record,   file, state, line, n) {
 
 # Returns the shell code that checks, applies, confirms or inquires about the change in RECORD.
 function compose_change(verb,   id, plan, state, reverted_plan, k, text, checks) {
-  # HEAD has the verb, nonce, change ID, ID of the reverted change, bot's time, step timeout and confirmation time.
+  # HEAD has the verb, nonce, change ID, ID of the reverted change, bot's time, step timeout, confirmation time and
+  # the positions of the guards, which releases before 0.5.0 neither send nor read.
   id = require_type(HEAD[3], ID, "change ID")
   # Confirmations and inquiries use the plan in the ledger, which passed the limits when the change was applied.
   if (verb ~ /^(confirm|inquire)$/) state = read_ledger_entry(id, plan)
@@ -428,7 +429,7 @@ function compose_change(verb,   id, plan, state, reverted_plan, k, text, checks)
     quote("ID=" id " STEP=" require_number(HEAD[6], 1200, "step timeout") " WITHIN=" require_number(HEAD[7], 600,
     "confirmation time") \
     " REVERSIBLE=" (BODY["undo"] == "" ? "" : "setsid") " NAMESPACES=" quote(NAMESPACES "") \
-    " REVERTS=" HEAD[4] "\n") " " \
+    " REVERTS=" HEAD[4] " GUARDS=" quote(require_type(HEAD[8] "", "[0-9 ]*", "list of guards")) "\n") " " \
     quote(define_checks("PRE", "pre") define_checks("POST", "post") define_checks("SAME", "same") \
     "INVERSE() {\n" BODY["undo"] "  return 0\n}\n") " " \
     quote("STEPS() {\n" BODY["step"] "  :\n}\n" define_checks("LASTS", "last") \

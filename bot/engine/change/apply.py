@@ -224,12 +224,12 @@ def _evaluate_answer(answer: host_response.HostResponse, change: Change, *, conf
         case host_response.InProgress(seconds):
             return ChangeOutcome(ChangeState.UNKNOWN, f"still running after {seconds} s; netdiag will check the host")
         case host_response.Stale(checks):
-            mismatches = "; ".join(f"{check.subject} is {check.output!r}" for check in checks if not check.passed)
+            explanation = host_response.explain_failed_checks(checks)
             if change.plan.runs:
                 cause = SCRIPT_CHANGED
             else:
                 cause = "the host had changed, so nothing was written"
-            return ChangeOutcome(ChangeState.STALE, f"{cause}: {mismatches}", to_readback(checks))
+            return ChangeOutcome(ChangeState.STALE, f"{cause}: {explanation}", to_readback(checks))
         case host_response.RefusedOnHost(code, reason) if not confirming:
             return ChangeOutcome(ChangeState.FAILED, f"the host refused the change: {reason}", data={"code": code})
         case host_response.FailedOnHost(cause, message, restored, checks):

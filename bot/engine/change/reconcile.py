@@ -142,7 +142,8 @@ def settle_outcome(answer: host_response.InquiryResponse) -> ChangeOutcome | Sti
             detail = "" if has_old_state else f"; current state: {format_readings(answer.before)}"
             return ChangeOutcome(ChangeState.FAILED, f"the host never started it and no longer can{detail}", readback)
         case "stale":
-            message = f"the host had changed, so nothing was written: {format_readings(answer.before)}"
+            explanation = host_response.explain_failed_checks(answer.before)
+            message = ": ".join(filter(None, ("the host had changed, so nothing was written", explanation)))
             return ChangeOutcome(ChangeState.STALE, message, readback)
         case "reverted":
             return ChangeOutcome(ChangeState.REVERTED, "not confirmed in time, so the host rolled it back", readback)

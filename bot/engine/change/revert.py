@@ -109,8 +109,8 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
         steps=plan.inverse,
         # A rollback restores a known state, so it does not watch the traffic.
         inverse=(*(argv for argv in plan.steps if TRAFFIC_COMMAND not in argv), *plan.lasting),
-        precondition=plan.verify,
-        verify=plan.precondition,
+        precondition=(*plan.verify, *undo.guards),
+        verify=plan.old_state,
         risk=undo.risk or plan.risk,
         summary=f"revert {change.id}: {undo.summary}",
         bare_summary=undo.summary,
@@ -133,6 +133,7 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
             does=plan.does,
             runs=plan.runs,
             readable=plan.readable,
+            guards=tuple(check for check in plan.precondition if check.guard),
         ),
     )
     return change.model_copy(

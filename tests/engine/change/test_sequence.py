@@ -181,7 +181,7 @@ async def test_failed_rollback_of_earlier_steps_is_reported(tmp_path: Path, part
     first = await bot.wait_until_settled(change)
     assert (first.state, first.effect) == (ChangeState.DONE, Effect.PERSISTS)
     assert "rolling back the earlier steps failed: " in first.effect_note
-    assert 'the host had changed, so nothing was written: value is "somebody\'s, too"' in first.effect_note
+    assert "the host had changed, so nothing was written: value has changed" in first.effect_note
     assert world.now("second") == "old"
 
 

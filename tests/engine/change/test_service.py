@@ -216,7 +216,7 @@ async def test_change_is_stale_if_the_host_value_has_drifted(world: ChangeHarnes
     result = await bot.apply_one(change)
     assert not isinstance(result, Postponed)
     assert result.state is ChangeState.STALE
-    assert "the value is 'by hand'" in result.reason
+    assert "the value has changed" in result.reason
     assert (world.host.current_value, world.host.write_count) == ("by hand", 0)
 
 
