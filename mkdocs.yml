@@ -73,6 +73,7 @@ nav:
       - reference/commands.md
       - reference/slack.md
       - reference/show.md
+      - reference/names.md
       - reference/pods.md
       - reference/api.md
       - reference/python-api.md

@@ -1,6 +1,5 @@
 """Holds what several actions need: parameters, facts, and checks of processes, services and namespaces."""
 
-import re
 from collections.abc import Iterable, Mapping
 from typing import Any, Protocol, TypeVar
 
@@ -13,11 +12,9 @@ from bot.core.change.pid_files import MAIN_PROCESS_COMMAND
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.netns import Namespace, NetnsFacts
+from bot.probes.netns.names import HOST, get_name, shorten_label
 
 F = TypeVar("F", bound=Facts)
-
-POD_SUFFIX = re.compile(r"(-[bcdfghjklmnpqrstvwxz2456789]{8,10})?-[bcdfghjklmnpqrstvwxz2456789]{5}$")
-"""The suffix that Kubernetes adds to a Deployment's name for each pod. It has no vowels, so it never spells a word."""
 
 
 class ProcessParams(Params):
@@ -46,8 +43,9 @@ def add_start_time(raw_params: Mapping[str, Any], processes: Iterable[_Process])
 class NamespaceParams(Params):
     """The network namespace to change something in."""
 
-    netns: str = Field(min_length=1, max_length=32)
-    """The network namespace: "host" or its inode. A typed request can also name a pod or container."""
+    netns: str = Field(min_length=1, max_length=320)
+    """The network namespace: "host" or its inode. A typed request can also name a pod, container or unit, or use a
+    name from `ip netns`."""
 
 
 def require_facts(snapshot: Snapshot, probe: str, facts_type: type[F]) -> F | Refused:
@@ -68,7 +66,7 @@ def check_same_process(pid: int, start_time: int) -> HostCheck:
 
 def find_namespace(facts: NetnsFacts, netns: str) -> Namespace | None:
     """The network namespace with this inode, or the host's own for "host"."""
-    if netns == "host":
+    if netns == HOST:
         return next((namespace for namespace in facts.namespaces.values() if namespace.host), None)
     return facts.namespaces.get(netns)
 
@@ -85,7 +83,21 @@ def require_facts_of_namespace(
     namespace = find_namespace(netns_facts, netns)
     if namespace:
         return (namespace, facts)
-    return Refused(f"there is no network namespace {netns} on this host")
+    return Refused(explain_unread_namespace(netns_facts, netns))
+
+
+def explain_unread_namespace(facts: NetnsFacts, netns: str) -> str:
+    """Why `find_namespace` found nothing for this inode."""
+    if netns in facts.pinned:
+        mount_name = next((name for name, mounted_id in facts.named.items() if mounted_id == netns), "")
+        example = f", for example with `ip netns exec {mount_name} sleep 1d`" if mount_name else ""
+        return (
+            f"the network namespace {get_name(facts, netns)} has no process, and netdiag needs one to enter it for a "
+            f"change. Start one{example}, and keep it running while you may want a rollback"
+        )
+    if facts.unseen:
+        return f"the network namespace {netns} was not read: {facts.unseen[0]}"
+    return f"there is no network namespace {netns} on this host"
 
 
 def describe_namespace(label: str, netns: str = "") -> str:
@@ -100,18 +112,13 @@ def format_owner(namespace: Namespace, snapshot: Snapshot) -> str:
     if namespace.host:
         return ""
     facts = snapshot.facts("netns")
-    namespaces = facts.namespaces.values() if isinstance(facts, NetnsFacts) else ()
-    short_label = _shorten_label(namespace)
-    namespaces_with_same_label = [
-        other for other in namespaces if other.id != namespace.id and _shorten_label(other) == short_label
-    ]
-    return namespace.label if namespaces_with_same_label else short_label
-
-
-def _shorten_label(namespace: Namespace) -> str:
-    if namespace.pod and namespace.label == namespace.pod:
-        return POD_SUFFIX.sub("", namespace.pod.rpartition("/")[2]) or namespace.label
-    return strip_service_suffix(namespace.label)
+    if not isinstance(facts, NetnsFacts):
+        return shorten_label(namespace)
+    short_label = shorten_label(namespace)
+    others = (other for other in facts.namespaces.values() if other.id != namespace.id)
+    if short_label == namespace.label or short_label in (*map(shorten_label, others), *facts.named):
+        return get_name(facts, namespace.id) if namespace.id in facts.namespaces else namespace.label
+    return short_label
 
 
 def strip_service_suffix(unit: str) -> str:

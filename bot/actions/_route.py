@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from functools import partial
-from ipaddress import ip_address, ip_network
+from ipaddress import ip_network
 from typing import Annotated, Literal
 
 from pydantic import AfterValidator, Field, ValidationError
@@ -12,6 +12,7 @@ from bot.actions._net_config import WATCH_TRAFFIC, ConfigStep, Name, NamespaceCo
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.change.command import ADDRESS, NAME, Command, write_script_call
+from bot.core.hosts.endpoint import parse_address
 from bot.core.hosts.routing import format_route_key, match_prefix, parse_route, parse_rule
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
@@ -38,8 +39,9 @@ def _normalize_network(text: str) -> str:
 def _normalize_address(text: str) -> str:
     if not text:
         return text
-    # `ip_address` accepts arbitrary text after "%" as a zone. Replacing it makes such an address invalid.
-    return str(ip_address(text.replace("%", " ")))
+    if address := parse_address(text):
+        return str(address)
+    raise ValueError("not an IPv4 or IPv6 address")
 
 
 Network = Annotated[str, Field(max_length=50), AfterValidator(_normalize_network)]

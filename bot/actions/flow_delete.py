@@ -7,8 +7,9 @@ from bot.core.change.action import Action, Params, Refused
 from bot.core.change.change import HostCheck, Plan
 from bot.core.change.command import ADDRESS, Command, write_script_call
 from bot.core.change.guide import Guide
+from bot.core.hosts.endpoint import is_named
 from bot.core.report.report import Risk
-from bot.core.text import format_count
+from bot.core.text import format_count, format_first_names
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.tracked_flows import TrackedFlowsFacts, TranslatedFlows
 
@@ -29,10 +30,17 @@ def plan(params: FlowDelete, snapshot: Snapshot) -> Plan | Refused:
     facts = require_facts(snapshot, "tracked_flows", TrackedFlowsFacts)
     if isinstance(facts, Refused):
         return facts
-    flow_key = params.service, params.backend
-    group = next((flows for flows in facts.translated if (flows.service, flows.backend) == flow_key), None)
-    if group is None:
-        return Refused(f"no active conntrack entry maps {params.service} to {params.backend}")
+    groups = [
+        flows
+        for flows in facts.translated
+        if is_named(params.service, f"{flows.service}/udp") and is_named(params.backend, f"{flows.backend}/udp")
+    ]
+    if not groups:
+        return Refused(f"no active conntrack entry for UDP maps {params.service} to {params.backend}")
+    if len(groups) > 1:
+        choices = format_first_names([f"`service={flows.service} backend={flows.backend}`" for flows in groups])
+        return Refused(f"several groups of conntrack entries match. Name one of {choices}")
+    (group,) = groups
     if not group.stale:
         return Refused(f"a NAT rule still points to {group.backend_address}, so new flows may be sent there too")
     if not facts.command:

@@ -7,9 +7,8 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any, NamedTuple, TypeVar
 
-from bot.actions._common import POD_SUFFIX
 from bot.core.errors import RequestError, suggest_name
-from bot.core.hosts.cluster import OBJECT_NAME, Cluster
+from bot.core.hosts.cluster import OBJECT_NAME, POD_SUFFIX, Cluster
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import selector_includes
 from bot.core.path.question import PathQuestion, is_address

@@ -1,15 +1,11 @@
 """Validates and normalises the inventory's `expect` section. `reach` is checked in `bot.core.path.expected`."""
 
-import ipaddress
-import re
 from collections.abc import Mapping
 from typing import Any
 
-EXPECTED_SECTIONS = ("ipvs", "reach")
-PROTOCOLS = ("tcp", "udp", "sctp")
+from bot.core.hosts.endpoint import parse_endpoint
 
-_MAX_PORT = 65535
-_ENDPOINT = re.compile(r"(?:\[([0-9A-Fa-f:.]{2,45})\]|([0-9.]{7,15})):([0-9]{1,5})")
+EXPECTED_SECTIONS = ("ipvs", "reach")
 
 
 def merge_expected(base: Any, override: Any) -> Any:
@@ -24,24 +20,18 @@ def merge_expected(base: Any, override: Any) -> Any:
 
 def normalize_endpoint(text: str) -> str:
     """Normalise an address and port: "192.0.2.1:80", "[2001:db8::1]:80". Raises ValueError."""
-    match = _ENDPOINT.fullmatch(text.strip())
-    if match is None:
+    endpoint = parse_endpoint(text)
+    if endpoint is None or endpoint.port is None or endpoint.protocol:
         raise ValueError(f"must be ADDRESS:PORT, such as 192.0.2.1:80 or [2001:db8::1]:80, not {text!r}"[:200])
-    bracketed_address, bare_address, port_text = match.groups()
-    address = ipaddress.ip_address(bracketed_address or bare_address)
-    port = int(port_text)
-    is_ipv6 = isinstance(address, ipaddress.IPv6Address)
-    if is_ipv6 != bool(bracketed_address) or port > _MAX_PORT:
-        raise ValueError(f"{text!r} is not an address and port")
-    return f"[{address}]:{port}" if is_ipv6 else f"{address}:{port}"
+    return str(endpoint)
 
 
 def normalize_service(text: str) -> str:
     """Normalise a virtual service: "192.0.2.1:80/tcp". Raises ValueError."""
-    endpoint, _, protocol = text.rpartition("/")
-    if protocol.lower() not in PROTOCOLS:
+    service = parse_endpoint(text)
+    if service is None or service.port is None or not service.protocol:
         raise ValueError(f"must be ADDRESS:PORT/PROTOCOL, such as 192.0.2.1:80/tcp, not {text!r}"[:200])
-    return f"{normalize_endpoint(endpoint)}/{protocol.lower()}"
+    return str(service)
 
 
 def normalize_ipvs(raw: Any) -> dict[str, list[str]]:

@@ -6,6 +6,7 @@ from fnmatch import fnmatchcase
 from functools import cache
 from ipaddress import IPv4Network, IPv6Network, ip_network
 
+from bot.core.hosts.endpoint import PROTOCOLS, Endpoint, parse_endpoint
 from bot.core.report.counts import Row
 
 _IPV4 = r"\d{1,3}(?:\.\d{1,3}){3}"
@@ -13,7 +14,7 @@ _IPV6 = r"(?:[\da-f]{0,4}:){2,7}[\da-f]{0,4}(?![\w.])"
 _ADDRESS = re.compile(rf"(?<![\w.])({_IPV4}|{_IPV6})(/\d{{1,3}})?(?:-({_IPV4}|{_IPV6}))?")
 _NUMBER_OR_RANGE = re.compile(r"(?<![\w./-])(\d{1,10})(?:[-:](\d{1,5}))?(?![\w.-])")
 _PORT = re.compile(r":?([0-9]{1,10})")
-_ENDPOINT = re.compile(rf"({_IPV4}|\[.+\]):([0-9]{{1,5}})")
+_PROTOCOL = re.compile(rf"\b({'|'.join(PROTOCOLS)})\b")
 _SEARCHED_FIELDS = ("section", "text", "state", "destination", "process", "listener", "place")
 """Counters are in other fields, so that port 80 does not select a rule that has matched 80 packets."""
 
@@ -36,9 +37,8 @@ def find_literal(match: str) -> str:
 def _build_test(match: str) -> Callable[[str], bool]:
     if port := _PORT.fullmatch(match):
         return lambda text: _has_number(text, int(port[1]))
-    if endpoint := _ENDPOINT.fullmatch(match):
-        has_address = _build_test(endpoint[1])
-        return lambda text: has_address(text) and _has_number(text, int(endpoint[2]))
+    if (endpoint := parse_endpoint(match)) and (endpoint.port is not None or endpoint.protocol):
+        return _build_endpoint_test(endpoint)
     if network := _parse_network(match.strip("[]")):
         overlaps = cache(lambda address: _overlaps(network, *address))
         return lambda text: any(map(overlaps, _ADDRESS.findall(text)))
@@ -47,6 +47,18 @@ def _build_test(match: str) -> Callable[[str], bool]:
     if "*" in name:
         return lambda text: fnmatchcase(text.replace("_", "-"), f"*{name}*")
     return lambda text: name in text.replace("_", "-")
+
+
+def _build_endpoint_test(endpoint: Endpoint) -> Callable[[str], bool]:
+    """Many rows do not name their protocol, so only one that names another is left out."""
+    has_address = _build_test(str(endpoint.address))
+
+    def matches(text: str) -> bool:
+        has_port = endpoint.port is None or _has_number(text, endpoint.port)
+        protocols = _PROTOCOL.findall(text) if endpoint.protocol else []
+        return has_port and (not protocols or endpoint.protocol in protocols) and has_address(text)
+
+    return matches
 
 
 def _has_number(text: str, number: int) -> bool:

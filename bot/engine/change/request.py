@@ -31,6 +31,7 @@ from bot.core.report.subject import NAMESPACE
 from bot.core.status.finding import ABSENT_STATES
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
+from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.preflight import add_probe_facts
@@ -38,7 +39,8 @@ from bot.engine.change.propose import NO_FINDING, ProposalRequest, propose_chang
 from bot.engine.change.rollout import MAX_HOSTS, propose_rollout
 from bot.engine.diagnosis.run import IDENTITY_FAILURES
 from bot.engine.status import read_findings
-from bot.probes.netns import NetnsFacts, match_namespaces
+from bot.probes.netns import NetnsFacts
+from bot.probes.netns.names import resolve_namespace
 
 MAX_TARGETS = 100
 
@@ -69,7 +71,7 @@ async def request_direct_change(
         if action.guide and action.guide.reads_request:
             snapshot = await add_probe_facts(context, host, action.guide.reads_request(raw_params), snapshot)
             snapshot = replace(snapshot, open_findings=await _read_open_findings(context, host, playbooks))
-        requested_offer = Offer(action=action.name, params=_complete_parameters(action, raw_params, snapshot))
+        requested_offer = Offer(action=action.name, params=complete_parameters(action, raw_params, snapshot))
         finding, offer = _find_symptom(playbooks, action, requested_offer, snapshot)
         if finding is not NO_FINDING:
             revision = context.playbooks[finding.playbook].revision
@@ -152,13 +154,13 @@ async def _read_open_findings(context: ChangeContext, host: Host, playbooks: Seq
     }
 
 
-def _complete_parameters(action: Action[Any], raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
+def complete_parameters(action: Action[Any], raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
     """Complete the parameters from the host's facts, in the form that an offer has. Raises RequestError."""
     guide = action.guide
+    if "netns" in raw_params and "netns" in action.params.model_fields:
+        raw_params = {**raw_params, "netns": _find_namespace(str(raw_params["netns"]), snapshot)}
     if guide is not None:
         raw_params = guide.complete(raw_params, snapshot)
-    if "netns" in raw_params:
-        raw_params = {**raw_params, "netns": _find_namespace(str(raw_params["netns"]), snapshot)}
     try:
         check_parameters(action, raw_params)
     except InvalidParameter as error:
@@ -171,10 +173,12 @@ def _complete_parameters(action: Action[Any], raw_params: Mapping[str, Any], sna
 
 
 def _find_namespace(name: str, snapshot: Snapshot) -> str:
-    """Resolve a namespace id, label or owner name to its id. Unknown or ambiguous input is returned unchanged."""
+    """The id of the named namespace. Raises NotProposed. If namespaces were not read, planning reports that."""
     facts = snapshot.facts("netns")
-    matches = match_namespaces(facts, name) if isinstance(facts, NetnsFacts) else []
-    return matches[0] if len(matches) == 1 else name
+    netns = resolve_namespace(facts, name) if isinstance(facts, NetnsFacts) else name
+    if isinstance(netns, Unknown):
+        raise NotProposed(f"{snapshot.host}: {netns.reason}")
+    return netns
 
 
 def _may_offer(playbook: Playbook, action: Action[Any], raw_params: Mapping[str, Any]) -> bool:
@@ -215,7 +219,7 @@ def _find_symptom(
 def _is_same_change(action: Action[Any], finding_offer: Offer, requested_offer: Offer, snapshot: Snapshot) -> bool:
     """Whether both change the same target. The value may differ: verification shows whether it is enough."""
     try:
-        offered_params = _complete_parameters(action, finding_offer.params, snapshot)
+        offered_params = complete_parameters(action, finding_offer.params, snapshot)
     except RequestError:
         return False
     value_params = action.guide.value_params if action.guide else frozenset()

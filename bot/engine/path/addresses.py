@@ -14,6 +14,8 @@ from bot.engine.path.owners import AddressOwners, NamespaceRef
 from bot.engine.ports.clock import Clock
 from bot.probes.container_engine.facts import ContainerEngineFacts
 from bot.probes.host_addresses import HostAddressesFacts
+from bot.probes.netns import NetnsFacts
+from bot.probes.netns.names import match_namespaces
 
 CACHE_TTL = timedelta(minutes=10)
 """How long answers are cached. A cached owner is verified again, unless its MAC address still matches."""
@@ -51,6 +53,8 @@ class OwnerSearch:
     """Why the addresses of some hosts are unknown."""
     engines: dict[str, ContainerEngineFacts] = field(default_factory=dict)
     """The state of Docker and Podman on the hosts that were asked and have containers."""
+    namespaces: dict[str, NetnsFacts] = field(default_factory=dict)
+    """The network namespaces of the hosts that were asked."""
     _facts_by_host: dict[str, HostAddressesFacts] = field(default_factory=dict)
     _queried_hosts: set[str] = field(default_factory=set)
 
@@ -64,6 +68,9 @@ class OwnerSearch:
             engines = None if isinstance(visit, HostFailure) else visit.facts("container_engine")
             if isinstance(engines, ContainerEngineFacts) and engines.containers:
                 self.engines[host.name] = engines
+            namespaces = None if isinstance(visit, HostFailure) else visit.facts("netns")
+            if isinstance(namespaces, NetnsFacts):
+                self.namespaces[host.name] = namespaces
             if isinstance(facts, HostAddressesFacts):
                 self._facts_by_host[host.name] = facts
                 self.cache.entries[host.name] = self.clock.now(), facts
@@ -78,6 +85,12 @@ class OwnerSearch:
                 observer, pending_hosts, ["host_addresses"], concurrency=self.concurrency, on_visit=on_visit
             )
             self.owners = AddressOwners.of(self._facts_by_host)
+
+    def find_namespace(self, host: str, name: str) -> NamespaceRef | None:
+        """The one namespace of a queried host that has this name, or a label that contains it."""
+        ids = match_namespaces(self.namespaces[host], name) if host in self.namespaces else []
+        matches = [ref for ref in self.owners.namespaces if ref.host == host and ref.netns in ids]
+        return matches[0] if len(matches) == 1 else self.owners.find_by_label(host, name)
 
     async def find(self, address: str, mac: str, sender: NamespaceRef) -> tuple[NamespaceRef, str] | None:
         """The owner of a next hop and its interface ("" if unknown). None if no reachable host has it."""

@@ -365,7 +365,7 @@ def _find_named_namespace(host: str, name: str, search: OwnerSearch) -> Namespac
     if containers:
         candidates = [container.label for container in containers]
     else:
-        match = owners.find_by_label(host, name)
+        match = search.find_namespace(host, name)
         if match and match.label not in rootless_labels:
             return match
         candidates = [label for label in labels if name in label]

@@ -4,13 +4,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from bot.actions._common import POD_SUFFIX
 from bot.core.errors import RequestError
 from bot.core.gate.requests import REINSTALL_ADVICE
 from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.host import Host, HostFailure, Transport
 from bot.core.report.counts import COLUMNS, MAX_LISTED_ROWS, HostCounts
-from bot.core.text import format_first_names, sanitize_text
+from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Probe, Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.diagnosis.observe import Observer
@@ -19,11 +18,11 @@ from bot.engine.show.tables import round_share
 from bot.engine.show.topic import Selection, Topic
 from bot.engine.show.topics import TOPICS
 from bot.probes import netns as netns_probe
-from bot.probes._listings import netns_names
 from bot.probes._listings.ipvs import IpvsListing
 from bot.probes._listings.namespaces import Listing
 from bot.probes._listings.rows import RowListing
 from bot.probes._listings.sockets import SocketListing
+from bot.probes.netns.names import HOST, resolve_namespace
 
 MAX_FILTER_LENGTH = 200
 _OUTDATED_GATE = "`netdiag gate script`"
@@ -38,7 +37,7 @@ def choose_namespace(topic: Topic, target: str, netns: str) -> str:
         return netns
     if not netns and topic.has_namespaces and OBJECT_NAME.fullmatch(target):
         return target
-    return "" if netns == "host" else netns
+    return "" if netns.lower() == HOST else netns
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +74,7 @@ class TopicReader:
         return await self._run(host, [probe.name, *self.topic.more_probes], probe, _NAMESPACE_LABELS)
 
     async def _visit_namespace(self, host: Host) -> VisitResult:
-        names = await self._run(host, [netns_names.PROBE.name], netns_names.PROBE)
+        names = await self._run(host, [_NAMESPACE_LABELS.name], _NAMESPACE_LABELS)
         if isinstance(names, HostFailure):
             return names
         netns_id = _resolve_namespace(self.netns, names)
@@ -106,27 +105,10 @@ _SELECTED = "selected_netns"
 
 
 def _resolve_namespace(name: str, snapshot: Snapshot) -> str | Unknown:
-    mounts, facts = snapshot.facts(netns_names.PROBE.name), snapshot.facts("netns")
-    if not isinstance(mounts, netns_names.NetnsNames) or not isinstance(facts, netns_probe.NetnsFacts):
-        return next((item for item in (mounts, facts) if isinstance(item, Unknown)), Unknown("unexpected facts"))
-    mounted_ids = [netns for mount, netns in mounts.ids.items() if name in (mount, netns) and name != "host"]
-    ids = mounted_ids[:1] or netns_probe.match_namespaces(facts, name) or _match_pods(facts, name)
-    if len(ids) == 1:
-        return ids[0]
-    safe_name = sanitize_text(name, 80)
-    if ids:
-        candidates = [f"{facts.namespaces[netns].label} (netns={netns})" for netns in ids]
-        return Unknown(f'"{safe_name}" matches several network namespaces: {format_first_names(candidates)}')
-    labels = [*(namespace.label for namespace in facts.namespaces.values()), *mounts.ids]
-    labels.sort(key=lambda label: name not in label)
-    problem = f'no network namespace was found for "{safe_name}". Choose from {format_first_names(labels)}'
-    return Unknown("; ".join([problem, *facts.unseen]))
-
-
-def _match_pods(facts: netns_probe.NetnsFacts, name: str) -> list[str]:
-    """Findings call the pod web/shop-6d4cf56db6-x7k2p "shop" or "web/shop"."""
-    short_names = {netns: POD_SUFFIX.sub("", namespace.pod) for netns, namespace in facts.namespaces.items()}
-    return [netns for netns, pod in short_names.items() if name in (pod, pod.rpartition("/")[2])]
+    facts = snapshot.facts("netns")
+    if isinstance(facts, netns_probe.NetnsFacts):
+        return resolve_namespace(facts, name)
+    return facts if isinstance(facts, Unknown) else Unknown("unexpected facts")
 
 
 def count_host(

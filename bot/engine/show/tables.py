@@ -5,6 +5,7 @@ from fnmatch import fnmatchcase
 from functools import partial
 from typing import Any
 
+from bot.core.hosts.endpoint import is_named, parse_service
 from bot.core.report.counts import CountedThing, Row, rank_row
 from bot.core.show.row_filter import filter_rows
 from bot.core.text import format_first_names
@@ -12,6 +13,8 @@ from bot.core.visit.probe import Probe
 from bot.engine.show.topic import Selection
 from bot.probes import sysctl_net
 from bot.probes._listings import ipvs, queues, sockets, sysctls
+
+_PORT_OR_NETWORK = re.compile(r":?[0-9]+|.+/[0-9]+")
 
 
 def round_share(share: float | None) -> float | None:
@@ -98,6 +101,20 @@ def list_real_servers(listing: ipvs.IpvsListing, selection: Selection) -> list[R
         if selection.includes(service.netns)
         for server in [server.model_dump() for server in service.servers] or [no_server]
     ]
-    # 10.0.0.1 must not match 10.0.0.10, nor fd00::1 match fd00::1a.
-    pattern = re.compile(rf"(?:^|\s)\[?{re.escape(selection.match)}(?:(?<![\da-f])|(?![\da-f]))", re.IGNORECASE)
-    return [row for row in rows if pattern.search(f"{row['service']} {row['real_server']}")]
+    return [row for row in rows if _matches_names(selection.match, _list_names(row))]
+
+
+def _matches_names(match: str, names: tuple[str, str]) -> bool:
+    if parse_service(match):
+        return any(is_named(match, name) for name in names)
+    if _PORT_OR_NETWORK.fullmatch(match):
+        return bool(filter_rows([{"text": " ".join(names)}], match))
+    # The first parts of an address. 10.0.1 must not match 10.0.10.1.
+    start = re.compile(rf"\[?{re.escape(match)}(?:(?<![\da-f])|(?![\da-f]))", re.IGNORECASE)
+    return any(map(start.match, names))
+
+
+def _list_names(row: Row) -> tuple[str, str]:
+    """The virtual service and its real server, which has the same protocol."""
+    _, slash, protocol = str(row["service"]).partition("/")
+    return str(row["service"]), f"{row['real_server']}{slash}{protocol}"

@@ -16,7 +16,6 @@ from bot.probes._listings import (
     firewall,
     iproute,
     ipvs,
-    netns_names,
     queues,
     sockets,
     sysctls,
@@ -151,7 +150,7 @@ _TOPICS = (
     ),
 )
 TOPICS: Mapping[str, Topic] = {topic.name: topic for topic in _TOPICS}
-TOPIC_PROBES = (netns_names.PROBE, *(topic.probe for topic in _TOPICS))
+TOPIC_PROBES = tuple(topic.probe for topic in _TOPICS)
 _TOPIC_BY_NAME = {name: topic for topic in _TOPICS for name in topic.names}
 
 

@@ -96,6 +96,8 @@ class NetnsFacts(PartialFacts):
     """Display name of each container of Docker and Podman: by id or, if it is rootless, by `UID/SHORT_ID`."""
     container_engines: dict[str, str] = Field(default_factory=dict)
     """The engine of each running container that no orchestrator manages, by display name."""
+    named: dict[str, str] = Field(default_factory=dict)
+    """Ids of the namespaces that are mounted in /run/netns (`ip netns`) or /run/docker/netns, by file name."""
 
 
 SCRIPT = require_tools("grep", "ls") + read_script(__name__, "identify.sh", STAT_LINES=STAT_LINES)
@@ -105,6 +107,7 @@ _POD_DIRECTORY = re.compile(r"([a-z0-9-]{1,63})_([a-z0-9.-]{1,253})_([0-9a-f-]{3
 _MOUNTINFO_PREFIX = "/proc/self/mountinfo:"
 _SELF_PREFIXES = ("/proc/self/status:", _MOUNTINFO_PREFIX)
 _NSFS = re.compile(r"\d+ \d+ \S+ net:\[(\d{1,20})\] ")
+_NAMED_MOUNT = re.compile(_NSFS.pattern + r"(?:/var)?/run/(?:docker/)?netns/([\w.:@+-]+) ", re.ASCII)
 _MOUNT_OVER_PID = re.compile(r"\d+ \d+ \S+ \S+ /proc/(\d{1,10}) ")
 _HIDEPID = re.compile(r"\d+ \d+ \S+ \S+ /proc .*[ ,]hidepid=(\w{1,20})")
 _CAP_SYS_PTRACE = 1 << 19
@@ -129,7 +132,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
     self_rows = [row for row in rows if row.startswith(_SELF_PREFIXES)]
     hidden_process_reasons = list(_find_hidden_processes(self_rows))
     unseen += hidden_process_reasons
-    mounted_netns = {mount[1] for row in self_rows if (mount := _NSFS.match(row.removeprefix(_MOUNTINFO_PREFIX)))}
+    own_mounts = [row.removeprefix(_MOUNTINFO_PREFIX) for row in self_rows]
+    mounted_netns = {mount[1] for row in own_mounts if (mount := _NSFS.match(row))}
     stats, cgroups, mounts = _parse_process_files(row for row in rows if not row.startswith(_SELF_PREFIXES))
     unreadable_pids_text, _, hidden_pids_text = unread_line.removeprefix("unread").partition(" hidden ")
     unreadable_pids = [
@@ -199,6 +203,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
         pod_containers={container: list(names) for container, names in names_by_container_id.items()},
         container_labels=container_labels,
         container_engines={container.label: container.engine for container in standalone_containers},
+        named={mount[2]: mount[1] for row in own_mounts if (mount := _NAMED_MOUNT.match(row))},
         unseen=unseen,
     )
 
@@ -224,22 +229,6 @@ def get_namespaces(other_facts: JoinedFacts) -> Mapping[str, Namespace]:
     """Return the namespaces by id. Empty when this probe did not run or is unknown."""
     facts = get_known_facts(other_facts, "netns")
     return facts.namespaces if isinstance(facts, NetnsFacts) else {}
-
-
-def match_namespaces(facts: NetnsFacts, name: str) -> list[str]:
-    """The ids of the namespaces with this id or label or, if there are none, with an owner of this name."""
-    namespaces = facts.namespaces.values()
-    exact_matches = [
-        namespace.id
-        for namespace in namespaces
-        if name in (namespace.id, namespace.label) or (namespace.host and name == "host")
-    ]
-    return exact_matches or [
-        namespace.id
-        for namespace in namespaces
-        if name in (namespace.pod.rpartition("/")[2], namespace.container, namespace.container_id)
-        or (name == namespace.process and not namespace.user)  # any user can start a process of that name
-    ]
 
 
 def get_engines(other_facts: JoinedFacts) -> ContainerEngineFacts:

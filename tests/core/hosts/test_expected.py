@@ -21,6 +21,11 @@ def test_ipvs_services_and_servers_are_normalized() -> None:
     assert normalize_expected(raw_expect) == {"ipvs": {"[2001:db8::1]:80/tcp": ["[2001:db8::b]:80"]}, "other": {"a": 1}}
 
 
+@pytest.mark.parametrize("service", ["tcp/192.0.2.1:80", "TCP 192.0.2.1:80", "-t 192.0.2.1:80"])
+def test_the_protocol_may_come_first(service: str) -> None:
+    assert normalize_expected({"ipvs": {service: []}}) == {"ipvs": {"192.0.2.1:80/tcp": []}}
+
+
 @pytest.mark.parametrize(
     "section",
     [

@@ -3,7 +3,8 @@
 import pytest
 
 from bot.engine.diagnosis.http_checks import matches_pattern
-from bot.probes.netns import Namespace, NetnsFacts, match_namespaces
+from bot.probes.netns import Namespace, NetnsFacts
+from bot.probes.netns.names import match_namespaces
 
 
 def make_namespace(label, *, is_container=True):

@@ -196,7 +196,8 @@ def test_the_ipvs_table_covers_every_namespace_and_names_what_it_lacks() -> None
         "could not read the network namespace of net:[4]: nsenter: Operation not permitted",
         "could not read the timeouts: sh: ipvsadm: not found",
     ]
-    row_counts = {"[fd00::1]:80": 1, "FD00::1A": 1, "fd00::1a]:8": 0, "10.": 1}
+    row_counts = {"[fd00::1]:80": 1, "FD00::1A": 1, "fd00::1a]:8": 0, "10.": 1, "": 3}
+    row_counts |= {"TCP [FD00:0::1]:80": 1, "10.1.0.1:80/udp": 0, "fwm 8": 1, "80": 2, "10.1.0.0/24": 1}
     for match, row_count in row_counts.items():
         assert len(count_from_facts(CountedThing.IPVS_TABLE, match, all_ipvs=listing).hosts[0].rows) == row_count
 

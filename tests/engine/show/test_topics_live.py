@@ -10,10 +10,8 @@ from pathlib import Path
 import pytest
 
 from benchmarks._services import format_iptables_services, format_nft_services
-from bot.core.gate.requests import probe_file_name
 from bot.core.report.counts import COLUMNS, MAX_LISTED_ROWS, Row
 from bot.engine.show.topics import TOPICS
-from bot.probes._listings import netns_names
 from bot.probes._listings.rows import TRUNCATED_REASON
 from tests.engine.diagnosis.counted_host import TOOLS, GeneratedHost, generate_host, get_pid, list_holders
 from tests.fakes.gate import GateHost
@@ -247,8 +245,7 @@ async def test_an_older_gate_is_named_as_the_reason(bare_host: GeneratedHost, tm
     host = replace(bare_host, gate=GateHost(tmp_path))
     table = tmp_path / "current/table"
     table.write_text(re.sub(r"parameter\tshow_.*\n", "", table.read_text()))
-    (tmp_path / "current/probes" / probe_file_name(netns_names.PROBE)).unlink()
     results = [await host.count(topic) for topic in TOPICS if topic not in COLUMNS]
-    for result in (*results, await host.count("queues", netns="empty")):
+    for result in results:
         (reason,) = result.unread
         assert "its gate is too old" in reason

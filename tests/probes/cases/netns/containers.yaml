@@ -39,3 +39,4 @@ facts:
   namespaces.4026532600.label: net:[4026532600]
   namespaces.4026532600.host: false
   pinned: ["4026532900"]
+  named: {blue: "4026532900", cni-1: "4026532414"}
