@@ -2,12 +2,14 @@
 
 import contextlib
 import ctypes
+import fcntl
 import functools
 import gc
 import logging
 import os
 import signal
-import subprocess
+import socket
+import struct
 import tempfile
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
@@ -44,6 +46,9 @@ for number in (signal.SIGHUP, signal.SIGINT, signal.SIGQUIT):
     # the signal, whereas exec resets a handled signal to its default.
     if signal.getsignal(number) is signal.SIG_IGN:
         signal.signal(number, lambda _signal, _frame: None)
+
+# Tests write files for other users and for servers that check modes. Those that concern the umask set their own.
+os.umask(0o022)
 
 structlog.configure(
     processors=[
@@ -85,6 +90,8 @@ SLOWEST_FILES = (
 )  # fmt: skip
 """The slowest files, in order. They start first, because one that starts late would run alone at the end."""
 CLONE_NEWNET = 0x40000000
+SIOCSIFFLAGS = 0x8914
+IFF_UP = 1
 
 
 @functools.cache
@@ -105,7 +112,13 @@ def pytest_configure(config: pytest.Config) -> None:
     """
     is_worker = hasattr(config, "workerinput")
     if is_worker and ctypes.CDLL(None).unshare(CLONE_NEWNET) == 0:  # os.unshare needs Python 3.12
-        subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+        _bring_up_loopback()
+
+
+def _bring_up_loopback() -> None:
+    """A minimal Debian has no `ip`."""
+    with socket.socket() as any_socket:
+        fcntl.ioctl(any_socket, SIOCSIFFLAGS, struct.pack("16sH22x", b"lo", IFF_UP))
 
 
 @pytest.hookimpl(tryfirst=True)
