@@ -1,8 +1,10 @@
-"""Words the card of a prune: what is known about the server, what would put it back, and the rollback."""
+"""Words the card of a drain or prune: what is known about the server, what would put it back, and the rollback."""
+
+from collections.abc import Iterator
 
 from bot.actions._common import describe_namespace
 from bot.core.change.change import Undo
-from bot.core.change.ipvs_use import IN_USE, Use
+from bot.core.change.ipvs_use import IN_USE, Health, Objection, Use
 from bot.core.text import format_count
 from bot.probes.ipvs.facts import RealServer, Table
 from bot.probes.ipvs_servers import ServerUse
@@ -36,6 +38,14 @@ _EVIDENCE = {
     Use.SILENT: ("it is not answering", ""),
     Use.FAILING: ("{}", "failed connection"),
 }
+_HEALTH = {
+    Health.ANSWERING: "is answering",
+    Health.CLOSED: "has its port closed",
+    Health.FAILING: "is not answering its clients",
+    Health.FULL: "is at its connection threshold",
+    Health.SILENT: "was not seen answering",
+}
+_MAX_LISTED_SERVERS = 3
 
 
 def describe_use(usage: ServerUse) -> str:
@@ -50,21 +60,72 @@ def describe_use(usage: ServerUse) -> str:
     return f"is in use ({evidence})" if use in (*IN_USE, Use.MOVABLE) else f"is dead ({evidence})"
 
 
-def describe_impact(usage: ServerUse | None, server: RealServer, *, only_drain: bool, has_spare: bool) -> str:
-    """`has_spare` says that another server of the service is known to work."""
+def describe_impact(usage: ServerUse | None, server: RealServer, *, only_drain: bool) -> str:
+    """The impact of a prune."""
     if usage is None:
         return "the server was not tested yet; the change stops if it is in use"
     state = f"the server {describe_use(usage)}"
     if usage.use == Use.MOVABLE:
         return f"{state}; its clients move to other servers, and may lose a datagram"
     if usage.use in IN_USE:
-        spare_note = "" if has_spare else "; no other server was seen working"
-        return f"{state}, so it is only drained{spare_note}"
+        return "; ".join((f"{state}, so it is only drained", *_list_drain_effects(usage)))
     if only_drain:
-        return f"{state}, but is only drained (inhibit_on_failure)"
+        return "; ".join((f"{state}, but is only drained (inhibit_on_failure)", *_list_drain_effects(usage)))
     if usage.use == Use.IDLE and server.weight > 0:
         return f"{state}, but may be healthy"
     return state
+
+
+def describe_drain_impact(usage: ServerUse | None) -> str:
+    if usage is None:
+        return "the servers were not tested yet; the change stops unless another one is answering"
+    return "; ".join((f"the server {describe_use(usage)}", *_list_drain_effects(usage)))
+
+
+def _list_drain_effects(usage: ServerUse) -> Iterator[str]:
+    """Where new clients go, and whether the server keeps its returning ones."""
+    if usage.others:
+        answering_count = sum(health == Health.ANSWERING for health in usage.others.values())
+        yield f"new clients go to {format_count(len(usage.others), 'other server')} ({answering_count} answering)"
+    if usage.persistence:
+        yield (
+            f"persistence keeps its clients on it until they have been gone for {usage.persistence} s"
+            " (unless net.ipv4.vs.expire_quiescent_template is set to 1)"
+        )
+
+
+def describe_objection(objection: Objection, server: RealServer, usage: ServerUse | None) -> str:
+    if objection is Objection.LAST or usage is None:
+        return f"{server.address} is the last real server of {server.service} with a weight above 0"
+    if objection is Objection.HASHED:
+        return (
+            f"the scheduler of {server.service} would keep choosing {server.address} at weight 0, and IPVS would reject"
+            " those clients; with sh or mh, set the service's flag sh-fallback or mh-fallback first"
+        )
+    states = [f"{address} {_HEALTH[Health(health)]}" for address, health in usage.others.items()]
+    if (unlisted_count := len(states) - _MAX_LISTED_SERVERS) > 0:
+        states[_MAX_LISTED_SERVERS:] = [f"and {unlisted_count} more"]
+    return (
+        f"{server.address} {describe_use(usage)}, and no other real server of {server.service} is answering:"
+        f" {', '.join(states)}"
+    )
+
+
+def describe_edited_server(server: RealServer, *, is_expected_absent: bool) -> str:
+    """What it means if the server's row in the table is not as expected."""
+    if is_expected_absent:
+        return f"{server.address} has been added to {server.service} again, or the service was deleted"
+    return f"{server.address} has been removed from {server.service}, or its weight or options were changed"
+
+
+def describe_weight_reset(server: RealServer, table: Table) -> str:
+    """What would end a drain without a rollback."""
+    if server.configured_at:
+        health_check_note = ", or when its health check recovers" if server.health_check_at else ""
+        return f"keepalived restores the weight of {server.configured_at} on restart{health_check_note}."
+    if table.owner or table.keepalived_unread:
+        return f"{table.owner or 'keepalived'} may restore the weight."
+    return "A reboot or a reload of the IPVS table ends the drain."
 
 
 def describe_persistence(server: RealServer, table: Table) -> tuple[str, str]:
@@ -108,7 +169,7 @@ def describe_undo(server: RealServer, namespace: Namespace, *, only_drain: bool)
         done=done_title,
         does=effect,
         impact=impact,
-        not_fixed="the reason for the prune",
+        not_fixed="the reason for taking it out of service",
     )
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from bot.actions import _sysctl_persist, ipvs_prune, module_load, process_realtime
+from bot.actions import _ipvs_released, _sysctl_persist, ipvs_prune, module_load, process_realtime
 from bot.actions._common import format_owner
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan, Undo
@@ -183,8 +183,8 @@ echo "  -> 10.0.2.2:80  Masq 1 $ACTIVE 0"
 @pytest.mark.parametrize(
     ("script", "server", "active", "says"),
     [
-        (ipvs_prune.WAIT_FOR_DRAIN, "10.0.2.2:80", "0", ""),
-        (ipvs_prune.WAIT_FOR_DRAIN, "10.0.2.2:80", "3", "3 connections are still active"),
+        (_ipvs_released.WAIT_FOR_DRAIN, "10.0.2.2:80", "0", ""),
+        (_ipvs_released.WAIT_FOR_DRAIN, "10.0.2.2:80", "3", "3 connections are still active"),
         (ipvs_prune.WATCH_ABSENCE, "10.0.2.9:80", "0", ""),
         (ipvs_prune.WATCH_ABSENCE, "10.0.2.2:80", "0", "back into service"),
     ],
@@ -222,7 +222,7 @@ TCP 14:58  ESTABLISHED 10.0.1.2:40001     10.9.0.1:6379      10.0.3.2:80
 def test_the_drain_of_a_silent_server_waits_only_for_established_connections(
     shell: list[str], table: str, server: str, error: str
 ) -> None:
-    script = "ipvsadm() { cat; }; " + ipvs_prune.WAIT_FOR_ESTABLISHED
+    script = "ipvsadm() { cat; }; " + _ipvs_released.WAIT_FOR_ESTABLISHED
     argv = [*shell, "-c", script, "sh", "-t", "10.9.0.1:6379", server, "0"]
     result = subprocess.run(argv, input=table, capture_output=True, text=True, timeout=30, check=False)
     assert result.returncode == (1 if error else 0)

@@ -1,4 +1,4 @@
-"""Runs the servers or clients of `test_prune.py` inside the director, for at most ten minutes.
+"""Runs the servers or clients of `prune_network.py` inside the director, for at most half an hour.
 
 The arguments are "servers" or "clients", and a JSON list of protocol, address, port and behavior.
 """
@@ -88,4 +88,4 @@ if __name__ == "__main__":
     for peer in json.loads(sys.argv[2]):
         (start_server if sys.argv[1] == "servers" else start_client)(*peer)
     Path(f"/run/ready.{os.getpid()}").touch()
-    time.sleep(600)
+    time.sleep(1800)

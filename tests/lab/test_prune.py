@@ -1,11 +1,10 @@
-"""A prune removes only servers that nobody uses, of every kind, and its rollback restores all their options.
+"""A prune removes only servers that nobody uses, a drain leaves the service working, and both can be rolled back.
 
 The director is the lab's guest, behind the gate. Its clients and real servers are network namespaces inside the guest,
 whose kernel has SCTP and tunnels. Each case has its own virtual service, with a working spare server.
 """
 
 import asyncio
-import json
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -17,6 +16,7 @@ from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.people import AccountStatus
 from netdiag_demo import Fleet
+from tests.lab.prune_network import build_network, remove_services, start_peers, watch_clients
 from tests.lab.rollback import roll_back
 from tests.lab.session import ALICE, BOB, LabSession, open_session
 
@@ -25,42 +25,6 @@ pytestmark = [
     pytest.mark.asyncio(loop_scope="module"),
     pytest.mark.slow,
 ]
-
-NETWORK = """\
-modprobe -a veth ipip sctp
-sysctl -qw net.ipv6.conf.all.disable_ipv6=0 net.ipv6.conf.default.disable_ipv6=0 net.ipv6.conf.default.accept_dad=0
-sysctl -qw net.ipv6.conf.all.forwarding=1
-ip address add 10.60.0.1/32 dev lo; ip address add fd60::1/128 dev lo
-for side in 61:clients 62:servers; do
-  n=${side%:*} name=${side#*:}
-  ip netns add $name
-  ip netns exec $name sysctl -qw net.ipv6.conf.default.accept_dad=0 net.ipv4.conf.all.rp_filter=0 \\
-    net.ipv4.conf.default.rp_filter=0 net.ipv4.conf.all.arp_announce=2
-  ip link add $name type veth peer name eth0 netns $name
-  ip address add 10.$n.0.1/24 dev $name; ip address add fd$n::1/64 dev $name; ip link set $name up
-  for host in 2 3; do
-    ip -n $name address add 10.$n.0.$host/24 dev eth0; ip -n $name address add fd$n::$host/64 dev eth0
-  done
-  ip -n $name link set lo up; ip -n $name link set eth0 up
-  ip -n $name route add default via 10.$n.0.1; ip -n $name route add default via fd$n::1
-done
-# Without NAT, the servers have the virtual address, and answer over a link of their own.
-ip -n servers address add 10.60.0.1/32 dev lo; ip -n servers link set tunl0 up
-ip -n servers address add 10.60.0.1/32 dev tunl0
-ip netns exec servers sysctl -qw net.ipv4.conf.tunl0.rp_filter=0
-ip -n servers link add direct type veth peer name direct netns clients
-ip -n servers link set direct up; ip -n clients link set direct up
-ip -n servers rule add from 10.60.0.1 lookup 9; ip -n servers route add default dev direct table 9
-ip -n clients address add 10.63.0.2/24 dev direct
-ip -n servers route add blackhole 10.64.0.0/24; ip route add 10.64.0.0/24 via 10.62.0.2
-"""
-START = """\
-. /etc/netdiag-demo/env; . /etc/netdiag-demo/load.sh
-setsid ip netns exec "$1" "$PYTHON" -I -S -c "$2" "$1" "$3" </dev/null >>/run/peers.log 2>&1 &
-echo $! >"/run/$4.pid"
-becomes "[ -e /run/ready.$! ]"
-"""
-PEERS = Path(__file__).with_name("prune_peers.py").read_text()
 
 WORKING, GONE, DROPPING = "10.62.0.2", "10.62.0.99", "10.64.0.9"
 
@@ -90,10 +54,8 @@ IN_USE = {
     "udp-nat": Case("1 UDP flow", "udp", client="steady"),
     "udp-direct": Case("1 UDP flow", "udp", "-g", client="steady"),
     "udp-ipv6": Case("1 UDP flow", "udp", address="fd62::2", client="steady"),
-    "udp-one-way": Case("UDP flow", "udp", server="sink"),
     "udp-one-packet": Case("in use", "udp", service_options="--ops"),
     "sctp": Case("in use", "sctp"),
-    "sctp-open": Case("1 open connection", "sctp", client="steady"),
 }
 UNUSED = {
     "tcp-closed": Case("port is closed", server=""),
@@ -109,12 +71,20 @@ UNUSED = {
     "udp-dropping": Case("not answering", "udp", address=DROPPING, server=""),
     "sctp-closed": Case("failed connection", "sctp", server=""),
 }
+WITHOUT_EVIDENCE = {
+    "udp-one-way": Case("UDP flow", "udp", server="sink"),
+    "sctp-open": Case("1 open connection", "sctp", client="steady"),
+}
+"""The spare server works, but nothing can show that."""
 CASES = {
     **IN_USE,
+    **WITHOUT_EVIDENCE,
     **UNUSED,
     "revived": Case("port is closed", server=""),
     "killed": Case("port is closed", server=""),
     "pinned": Case("in use", client="once", service_options="-p 600"),
+    "hashed": Case("", service_options="-s sh"),
+    "failover": Case("", options="-m -w 9", service_options="-s fo"),
 }
 
 
@@ -137,7 +107,7 @@ class Director:
         return f"--{CASES[name].protocol}-service {self.endpoints(name)[0]}"
 
     async def start(self, side: str, label: str, peers: list[tuple[str, str, int, str]]) -> None:
-        await self.fleet.sh("lb-1", START, side, PEERS, json.dumps(peers), label, within=60)
+        await start_peers(self.fleet, side, label, peers)
 
     async def set_up(self, name: str, *, spare: bool = True) -> None:
         """Start the case's clients. The spare server is added afterwards, so that the first client gets the other."""
@@ -151,7 +121,8 @@ class Director:
             listeners.append((case.protocol, case.address if "-m" in case.options else vip, port, case.server))
         await self.start("servers", "servers", listeners)
         selector = self.selector(name)
-        add_service = f"ipvsadm -A {selector} -s rr {case.service_options}"
+        scheduler = "" if "-s " in case.service_options else "-s rr"
+        add_service = f"ipvsadm -A {selector} {scheduler} {case.service_options}"
         await self.fleet.sh("lb-1", f"set -f; {add_service} && ipvsadm -a {selector} -r {server} {case.options}")
         await self.start("clients", "clients", [(case.protocol, vip, port, case.client)] if case.client else [])
         if spare:
@@ -162,9 +133,9 @@ class Director:
         listings = f"ipvsadm -Sn; ipvsadm -Ln {selector} --thresholds | cut -c 1-55"
         return await self.fleet.sh("lb-1", f"set -f; {{ {listings}; }} | grep -F {self.endpoints(name)[1]}; :")
 
-    async def request(self, name: str) -> ChangeRecord:
+    async def request(self, name: str, action: str = "ipvs.prune") -> ChangeRecord:
         service, server, _ = self.endpoints(name)
-        request = DirectChangeRequest("lb-1", "ipvs.prune", {"service": service, "real_server": server}, "INC-1")
+        request = DirectChangeRequest("lb-1", action, {"service": service, "real_server": server}, "INC-1")
         return await self.netdiag.app.operations.request_change(request, AccountStatus(ALICE), lambda _: None)
 
     async def apply(self, record: ChangeRecord) -> ChangeRecord:
@@ -172,13 +143,12 @@ class Director:
         return await self.netdiag.app.change_service.wait_until_settled(record.change.id)
 
     async def are_clients_answered(self) -> bool:
-        outcomes = await self.fleet.sh("lb-1", ": >/run/outcomes; sleep 3; sort -u /run/outcomes")
-        return outcomes == "answered"
+        return await watch_clients(self.fleet) == {"answered"}
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def network(ipvs_lab: Fleet) -> Fleet:
-    await ipvs_lab.sh("lb-1", f"set -e\n{NETWORK}", within=120)
+    await build_network(ipvs_lab)
     return ipvs_lab
 
 
@@ -187,7 +157,7 @@ async def director(network: Fleet, tmp_path: Path, monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr("bot.actions.ipvs_prune.UNCHANGED_SECONDS", 0)
     async with open_session(network, tmp_path) as session:
         yield Director(network, session)
-    await network.sh("lb-1", "kill $(ip netns pids clients) $(ip netns pids servers); ipvsadm -C")
+    await remove_services(network)
 
 
 @pytest.mark.parametrize("name", IN_USE)
@@ -243,7 +213,9 @@ async def test_a_server_that_has_just_died_is_dead_despite_its_completed_connect
 
 async def test_a_drained_server_stays_while_it_has_persistent_clients(director: Director) -> None:
     await director.set_up("pinned")
-    assert (await director.apply(await director.request("pinned"))).state is ChangeState.DONE
+    records = [await director.request("pinned", action) for action in ("ipvs.prune", "ipvs.drain")]
+    assert all("persistence keeps its clients" in record.change.plan.impact for record in records)
+    assert (await director.apply(records[0])).state is ChangeState.DONE
     with pytest.raises(NotProposed, match="1 persistent client"):
         await director.request("pinned")
 
@@ -266,8 +238,89 @@ async def test_a_drained_udp_server_is_removed_only_if_its_clients_can_move(dire
 async def test_the_only_working_server_is_not_drained(director: Director) -> None:
     await director.set_up("tcp-direct", spare=False)
     await director.fleet.sh("lb-1", f"ipvsadm -a {director.selector('tcp-direct')} -r {GONE} -g; sleep 2")
-    with pytest.raises(NotProposed, match=r"in use .* the other real servers .* are failing"):
+    with pytest.raises(NotProposed, match=r"in use .* no other real server .* is answering: .* not answering its"):
         await director.request("tcp-direct")
+
+
+@pytest.mark.parametrize("name", WITHOUT_EVIDENCE)
+async def test_a_weight_is_no_evidence_that_the_spare_server_works(director: Director, name: str) -> None:
+    await director.set_up(name)
+    with pytest.raises(NotProposed, match=f"{CASES[name].says}.* no other real server .* is answering"):
+        await director.request(name)
+
+
+@pytest.mark.parametrize("name", ["tcp-nat", "tcp-closed"])
+async def test_a_drain_never_removes_the_server_and_is_rolled_back_in_an_outage(director: Director, name: str) -> None:
+    await director.set_up(name)
+    before = await director.read_options(name)
+    record = await director.apply(await director.request(name, "ipvs.drain"))
+    assert record.state is ChangeState.DONE, record.reason
+    assert " -w 0" in await director.read_options(name)
+    assert await director.are_clients_answered()
+    await director.fleet.sh("lb-1", f"ipvsadm -d {director.selector(name)} -r {director.endpoints(name)[2]}")
+    assert await roll_back(director.netdiag, record.change.id)
+    assert await director.read_options(name) == before
+
+
+async def test_a_drain_stops_if_the_spare_server_has_died_since_the_card(director: Director) -> None:
+    await director.set_up("tcp-nat")
+    record = await director.request("tcp-nat", "ipvs.drain")
+    await director.fleet.sh("lb-1", "ip -n servers address del 10.62.0.3/24 dev eth0")
+    try:
+        record = await director.apply(record)
+        assert "answered" in await watch_clients(director.fleet)
+    finally:
+        await director.fleet.sh("lb-1", "ip -n servers address add 10.62.0.3/24 dev eth0")
+    assert record.state is ChangeState.FAILED
+    assert "is answering now, so 10.62.0.2:7000 was left in service" in record.reason
+
+
+async def test_a_drain_is_rolled_back_if_the_spare_server_fails_its_first_clients(director: Director) -> None:
+    """The standby answers the director, but has no route back to the clients."""
+    await director.set_up("failover")
+    before = await director.read_options("failover")
+    rule = "from 10.62.0.3 to 10.61.0.0/24 blackhole"
+    await director.fleet.sh("lb-1", f"ip -n servers rule add {rule}")
+    try:
+        record = await director.apply(await director.request("failover", "ipvs.drain"))
+        assert await director.are_clients_answered()
+    finally:
+        await director.fleet.sh("lb-1", f"ip -n servers rule del {rule}")
+    assert record.state is ChangeState.FAILED
+    assert "was answering once" in record.reason
+    assert await director.read_options("failover") == before
+
+
+async def test_source_hashing_allows_a_drain_only_with_its_fallback(director: Director) -> None:
+    await director.set_up("hashed")
+    selector = director.selector("hashed")
+    _, *servers = director.endpoints("hashed")
+    # One of the two has the client, which gets no other server.
+    outcomes = set()
+    for server in servers:
+        await director.fleet.sh("lb-1", f"ipvsadm -e {selector} -r {server} -m -w 0; sleep 1")
+        outcomes |= await watch_clients(director.fleet)
+        await director.fleet.sh("lb-1", f"ipvsadm -e {selector} -r {server} -m -w 1")
+    assert "lost" in outcomes
+    with pytest.raises(NotProposed, match="sh-fallback"):
+        await director.request("hashed", "ipvs.drain")
+    await director.fleet.sh("lb-1", f"ipvsadm -E {selector} -s sh -b sh-fallback")
+    assert (await director.apply(await director.request("hashed", "ipvs.drain"))).state is ChangeState.DONE
+    assert await director.are_clients_answered()
+
+
+@pytest.mark.needs("dnsmasq")
+async def test_a_dns_server_without_clients_is_seen_answering(director: Director) -> None:
+    start = """\
+set -e
+ipvsadm -A -u 10.60.0.1:53
+for host in 2 3; do ipvsadm -a -u 10.60.0.1:53 -r 10.62.0.$host -g; done
+ip netns exec servers dnsmasq --conf-file=/dev/null --no-resolv --pid-file --bind-interfaces --interface eth0
+"""
+    await director.fleet.sh("lb-1", start)
+    request = DirectChangeRequest("lb-1", "ipvs.drain", {"service": "10.60.0.1:53", "real_server": "10.62.0.2:53"}, "x")
+    record = await director.netdiag.app.operations.request_change(request, AccountStatus(ALICE), lambda _: None)
+    assert "(1 answering)" in record.change.plan.impact
 
 
 @pytest.mark.needs("keepalived")

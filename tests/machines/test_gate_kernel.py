@@ -18,6 +18,7 @@ UNUSED_ADDRESS = f"{SUBNET}.250"
 RULES = f"""
 allow read
 allow ipvs.prune host {VIP}:80
+allow ipvs.drain host {VIP}:80
 allow ipvs.timeouts host 900 10..60 300
 allow module.load host tcp_bbr
 allow flow.delete host 10.96.0.10 53
@@ -69,11 +70,12 @@ def director(machine: Machine) -> Iterator[Machine]:
     machine.sh(f"ipvsadm -C; ip address del {VIP}/32 dev lo; systemctl stop nginx")
 
 
-def test_a_pruned_real_server_gets_no_clients_until_the_rollback(director: Machine, netdiag: Netdiag) -> None:
+@pytest.mark.parametrize("action", ["ipvs.prune", "ipvs.drain"])
+def test_a_real_server_gets_no_clients_until_the_rollback(director: Machine, netdiag: Netdiag, action: str) -> None:
     table_before = director.sh("ipvsadm -Sn | sort")
     with clients(director, 80, address=VIP, rate=1, at_most=1500) as load:
         assert load.measure(6).failed > 0
-        change = propose_and_approve(netdiag, "ipvs.prune", f"service={VIP}:80", f"real_server={director.address}:81")
+        change = propose_and_approve(netdiag, action, f"service={VIP}:80", f"real_server={director.address}:81")
         assert change["state"] == "done", change
         assert load.measure(6).outcomes.keys() == {"ok"}
         roll_back(netdiag, change["change"])

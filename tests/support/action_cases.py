@@ -171,6 +171,7 @@ SERVERS = [
     server(address="10.0.2.4:80", weight=0),
     server(address="10.0.2.5:80", forward="Tunnel"),
     server(service="10.9.0.2:6379/tcp", others_weighted=0),
+    server(service="10.9.0.3:90/tcp", address="10.0.2.4:80", weight=0, others_weighted=0),
     server(service="mark 8"),
     server(service="[fd00:9::1]:53/udp", address="[fd00:2::2]:53", forward="Route", weight=5),
     server(netns="4026532414", netns_label="shop"),

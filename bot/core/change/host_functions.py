@@ -23,7 +23,7 @@ from collections.abc import Collection
 from shlex import quote
 
 from bot.core.change.config_test import TEST_CONFIG, TEST_CONFIG_COMMAND, TIME_LIMIT_SCRIPT
-from bot.core.change.ipvs_use import IPVS_UNUSED_COMMAND, REQUIRE_UNUSED
+from bot.core.change.ipvs_use import CHECK_IPVS, IPVS_CHECK_COMMAND, IPVS_UNUSED_COMMAND
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND, SERVICE_FUNCTIONS
 from bot.core.change.traffic import TRAFFIC_COMMAND, WATCH_TRAFFIC
 from bot.core.runbooks.host_programs import RUN_SCRIPT, SCRIPT_COMMAND
@@ -35,6 +35,7 @@ _COMMON_FUNCTIONS = read_script(
     MAIN_PROCESS_COMMAND=MAIN_PROCESS_COMMAND,
     TEST_CONFIG_COMMAND=TEST_CONFIG_COMMAND,
     TRAFFIC_COMMAND=TRAFFIC_COMMAND,
+    IPVS_CHECK_COMMAND=IPVS_CHECK_COMMAND,
     IPVS_UNUSED_COMMAND=IPVS_UNUSED_COMMAND,
 ) + read_script(__name__, "host_queue.sh")
 _COMMON_FUNCTIONS += TIME_LIMIT_SCRIPT
@@ -44,7 +45,7 @@ _COMMAND_SCRIPTS = (
     ("SERVICE_FUNCTIONS", SERVICE_FUNCTIONS, {MAIN_PROCESS_COMMAND, TEST_CONFIG_COMMAND}),
     ("TEST_CONFIG", TEST_CONFIG, {TEST_CONFIG_COMMAND}),
     ("WATCH_TRAFFIC", WATCH_TRAFFIC, {TRAFFIC_COMMAND}),
-    ("REQUIRE_UNUSED", REQUIRE_UNUSED, {IPVS_UNUSED_COMMAND}),
+    ("CHECK_IPVS", CHECK_IPVS, {IPVS_CHECK_COMMAND, IPVS_UNUSED_COMMAND}),
     ("RUN_SCRIPT", RUN_SCRIPT, {SCRIPT_COMMAND}),
 )
 """The shell variable, its script, and the commands that need it. These scripts are most of the library's size."""

@@ -319,7 +319,8 @@ launch() {
     "$MAIN_PROCESS_COMMAND") set -- "$SH" -c "$SERVICE_FUNCTIONS"'print_main_process "$@"' sh "$2" "${3:-}" ;;
     "$TEST_CONFIG_COMMAND") set -- "$SH" -c "$SERVICE_FUNCTIONS$TEST_CONFIG" sh "$2" ;;
     "$TRAFFIC_COMMAND") set -- "$SH" -c "$WATCH_TRAFFIC" sh "$2" "$ENTRY/traffic" ;;
-    "$IPVS_UNUSED_COMMAND") set -- "$SH" -c "$REQUIRE_UNUSED" sh "$2" "$3" "$4" ;;
+    "$IPVS_CHECK_COMMAND") set -- "$SH" -c "$CHECK_IPVS" sh "$2" "$3" "$4" "$5" "$ENTRY/ipvs" ;;
+    "$IPVS_UNUSED_COMMAND") set -- "$SH" -c "$CHECK_IPVS" sh unused "$2" "$3" "$4" ;;
   esac
   [ -z "$entered" ] || set -- nsenter -n/proc/self/fd/7 "$@"
   is_permitted "$@" && exec_with_limit "$seconds" "$@"

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from bot.core.change.change import Argv, Plan
 from bot.core.change.config_test import TEST_CONFIG_COMMAND
-from bot.core.change.ipvs_use import IPVS_UNUSED_COMMAND
+from bot.core.change.ipvs_use import IPVS_CHECK_COMMAND, IPVS_UNUSED_COMMAND
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND
 from bot.core.change.traffic import TRAFFIC_COMMAND
 from bot.core.runbooks.host_programs import SCRIPT_COMMAND, SCRIPT_TOOLS
@@ -35,7 +35,7 @@ _TOOLS_BY_BUILT_IN = {
     MAIN_PROCESS_COMMAND: ("find", "grep", "sed", "stat"),
     TEST_CONFIG_COMMAND: ("awk", "find", "grep", "readlink", "sed", "stat"),
     TRAFFIC_COMMAND: ("awk", "grep", "ip", "sed", "ss"),
-    IPVS_UNUSED_COMMAND: ("awk", "grep", "ip", "ipvsadm", "sed"),
+    **dict.fromkeys((IPVS_CHECK_COMMAND, IPVS_UNUSED_COMMAND), ("awk", "grep", "ip", "ipvsadm", "sed")),
 }
 """What the commands need that the host program provides itself."""
 

@@ -1,4 +1,4 @@
-# Prints the verdict on an IPVS real server (`Use`) and a count, from the output of measure_use.
+# Judges whether an IPVS real server is in use (`Use`), from the output of measure_use.
 #
 # Packets alone prove nothing. Clients keep sending to a dead server, IPVS counts resets and ICMP errors as replies, and
 # without NAT it sees no replies at all.
@@ -7,6 +7,22 @@
 function is_endpoint(endpoint, wanted) {
   if (wanted ~ /:0$/) sub(/[0-9]+$/, "0", endpoint)
   return endpoint == wanted
+}
+
+# Returns whether this line is a connection entry of the service. Its columns are protocol, expiry, state, client,
+# service and server. The template of a port 0 service has protocol IP.
+function is_service_entry() {
+  return $1 == "entry" && ($2 == protocol || $2 == "IP") && is_endpoint($6, service)
+}
+
+# Returns the seconds since the last packet of this line's connection entry.
+function find_entry_age(   left) {
+  split($3, left, ":")
+  return $4 in timeout ? timeout[$4] - left[1] * 60 - left[2] : 0
+}
+
+function is_unfinished_handshake(state) {
+  return state ~ /^(SYN_RECV|INIT1?|REJECTED)$/
 }
 
 # Returns whether a UDP server's replies are more than ICMP errors, which quote the request after their own headers.
@@ -62,6 +78,13 @@ function judge_quiet() {
   return test == "accepted" && weight ? "listening 0" : "idle 0"
 }
 
+# Returns "USE COUNT".
+function judge_server() {
+  test = tests[server]
+  if ("unresolved" in neighbors && !("resolved" in neighbors) && test != "accepted") return "unreachable 0"
+  return protocol == "UDP" ? judge_datagrams() : judge_connections()
+}
+
 # Counts completed connections, and keeps the age of the latest in seconds.
 function add_served(age, count) {
   if (!served || age < served_age) served_age = age
@@ -89,21 +112,22 @@ BEGIN {
     has_ever_served = $5 > 2 * $4
   }
 }
-$1 == "test" { test = $2 }
+$1 == "test" { tests[$2] = $3 }
 $1 == "expires" { expires = $2 + 0 }
-$1 == "timeouts" { timeout["FIN_WAIT"] = $(NF - 1) }
+$1 == "timeouts" {
+  timeout["ESTABLISHED"] = $(NF - 2)
+  timeout["FIN_WAIT"] = $(NF - 1)
+}
 $1 == "neighbor" { neighbors[/FAILED|INCOMPLETE/ ? "unresolved" : "resolved"] = 1 }
 $0 == "entry complete" { is_complete = 1 }
 
-# The columns are protocol, expiry, state, client, service and server. The template of a port 0 service has protocol IP.
-$1 == "entry" && ($2 == protocol || $2 == "IP") && is_endpoint($6, service) && is_endpoint($7, server) {
-  split($3, left, ":")
-  age = $4 in timeout ? timeout[$4] - left[1] * 60 - left[2] : 0
+is_service_entry() && is_endpoint($7, server) {
+  age = find_entry_age()
   if ($4 == "NONE" || $4 == "ASSURED") pinned++
   else if (protocol == "UDP") flows++
   else if ($4 == "ESTABLISHED") open++
   else if ($4 ~ /^CLOSED?$/) resets[age]++
-  else if ($4 !~ /^(SYN_RECV|INIT1?|REJECTED)$/) add_served(age, 1)
+  else if (!is_unfinished_handshake($4)) add_served(age, 1)
   else {
     failures[age]++
     hanging++
@@ -116,10 +140,4 @@ $1 == "table" && $2 == "->" && $3 == server {
   weight = $5 + 0
   if (!is_complete && protocol == "UDP") flows = $7 + 0
   if (!is_complete && protocol != "UDP") open = $6 + 0
-}
-
-END {
-  if (readings != 3) exit 1
-  if ("unresolved" in neighbors && !("resolved" in neighbors) && test != "accepted") print "unreachable 0"
-  else print (protocol == "UDP" ? judge_datagrams() : judge_connections())
 }

@@ -1,49 +1,78 @@
-# Defines judge_use, which watches one IPVS real server and prints "VERDICT COUNT".
+# Defines judge_use, which watches an IPVS virtual service and prints the verdict on one of its real servers.
 
-# Prints the outcome of one test connection, or of one UDP datagram with a newline.
-# Arguments: ipvsadm's protocol option, address, port.
-test_port() {
+# Prints the payload of a test datagram to a port. A DNS server ignores anything but a query, here for the root's NS.
+print_datagram() {
+  if [ "$1" = 53 ]; then printf 'nd\0\0\0\1\0\0\0\0\0\0\0\0\2\0\1'; else echo; fi
+}
+
+# Prints the address of ADDRESS:PORT, without the brackets of IPv6.
+print_address() {
+  set -- "${1%:*}"
+  set -- "${1#\[}"
+  echo "${1%\]}"
+}
+
+# Prints "test SERVER OUTCOME" for one test connection, or one UDP datagram.
+# Arguments: ipvsadm's protocol option, real server.
+test_server() {
+  address=$(print_address "$2") port=${2##*:}
   # shellcheck disable=SC2016 # this is code for another program
-  if [ "$3" = 0 ]; then
+  if [ "$port" = 0 ]; then
     return
   elif [ "$1" = -t ] && command -v bash >/dev/null; then
-    result=$(timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$2" "$3" 2>&1)
+    result=$(timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$address" "$port" 2>&1)
   elif [ "$1" = -t ]; then
-    result=$(timeout 2 nc -z -v -w 2 "$2" "$3" 2>&1 </dev/null)
+    result=$(timeout 2 nc -z -v -w 2 "$address" "$port" 2>&1 </dev/null)
   elif [ "$1" = -u ]; then
-    result=$(timeout 2 bash -c 'exec 3<>"/dev/udp/$0/$1" && echo >&3 && read -r -n 1 _ <&3' "$2" "$3" 2>&1)
+    result=$(print_datagram "$port" |
+      timeout 2 bash -c 'exec 3<>"/dev/udp/$0/$1" && cat >&3 && read -r -n 1 _ <&3' "$address" "$port" 2>&1)
   else
     return
   fi
   case $?:$result in
-    0:*) echo accepted ;;
-    *refused*) echo refused ;;
-    124:* | 137:* | 143:* | *timed\ out* | *No\ route*) echo silent ;;
+    0:*) echo "test $2 accepted" ;;
+    *refused*) echo "test $2 refused" ;;
+    124:* | 137:* | 143:* | *timed\ out* | *No\ route*) echo "test $2 silent" ;;
   esac
 }
 
-# Prints what ipvs_use.judge.awk needs. Each line starts with its source.
+# Tests the other real servers that have weight, all at once.
+# Arguments: those of judge_use.
+test_other_servers() {
+  ipvsadm -Ln "$1" "$2" |
+    awk -v server="$3" -v limit="$MAX_TESTED_SERVERS" '
+      $1 == "->" && $2 ~ /:[0-9]+$/ && $2 != server && $4 > 0 && count++ < limit { print $2 }' | {
+    while read -r other; do test_server "$1" "$other" & done
+    wait
+  }
+}
+
+# Prints what the awk programs need. Each line starts with its source.
 # Arguments: those of judge_use.
 measure_use() {
-  address=${3%:*}
-  address=${address#\[}
-  address=${address%\]}
   before=$(ipvsadm -Ln "$1" "$2" --stats --exact) || return
-  # Nothing is sent to an address that is not in the table.
-  case $before in *"-> $3 "*) ;; *) return ;; esac
   printf '%s\n' "$before" | sed 's/^/before /'
   sleep "$WATCH_SECONDS" &
-  echo "test $(test_port "$1" "$address" "${3##*:}")"
+  # Nothing is sent to an address that is not in the table. This server is tested alone, because a test that is slowed
+  # down by others would make it look dead.
+  case $before in *"-> $3 "*) [ -z "$3" ] || test_server "$1" "$3" ;; esac
+  test_other_servers "$@"
   wait
   ipvsadm -Ln "$1" "$2" --stats --exact | sed 's/^/after /'
-  ip route get "$address" 2>/dev/null | grep -q ' via ' || ip neigh show to "$address" | sed 's/^/neighbor /'
+  address=$(print_address "$3")
+  if [ -n "$address" ] && ! ip route get "$address" 2>/dev/null | grep -q ' via '; then
+    ip neigh show to "$address" | sed 's/^/neighbor /'
+  fi
   ipvsadm -Ln --timeout | sed 's/^/timeouts /'
   echo "expires $(cat /proc/sys/net/ipv4/vs/expire_nodest_conn)"
+  echo "expires_templates $(cat /proc/sys/net/ipv4/vs/expire_quiescent_template)"
   { timeout "$MAX_LISTING_SECONDS" ipvsadm -Lnc && echo complete; } | sed 's/^/entry /'
   echo
+  ipvsadm -Ln "$1" "$2" --thresholds | sed 's/^/thresholds /'
   ipvsadm -Ln "$1" "$2" | sed 's/^/table /'
 }
 
-# Prints the verdict, or fails if the server could not be read.
-# Arguments: ipvsadm's protocol option, service, real server.
+# Prints "USE COUNT OBJECTION PERSISTENCE OTHERS", or fails if the server could not be read. Without a real server, only
+# OTHERS has a meaning.
+# Arguments: ipvsadm's protocol option, service, real server or "".
 judge_use() { measure_use "$@" | awk -v kind="$1" -v service="$2" -v server="$3" "$JUDGE"; }

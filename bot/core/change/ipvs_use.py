@@ -1,9 +1,14 @@
-"""Judges whether an IPVS real server is in use. The same script runs when a prune is planned and when it is applied."""
+"""Judges whether an IPVS real server is in use, and whether its virtual service can do without it.
+
+The same script runs when a drain or removal is planned, and when it is applied.
+"""
 
 from enum import StrEnum
 
 from bot.core.visit.scripts import read_script
 
+IPVS_CHECK_COMMAND = "netdiag-ipvs"
+"""The command of a plan that fails unless an `IpvsCheck` holds. Its arguments are that, and those of `judge_use`."""
 IPVS_UNUSED_COMMAND = "netdiag-ipvs-unused"
 """The command of a plan that fails if a real server is in use. Its arguments are those of `judge_use`."""
 
@@ -11,6 +16,19 @@ WATCH_SECONDS = 3
 """The kernel updates the packet counters only every 2 seconds."""
 MAX_LISTING_SECONDS = 10
 """The time limit for reading the connection table. After it, the server's own connection counts stand in."""
+MAX_TESTED_SERVERS = 8
+"""This many other servers get a test connection. The rest are judged by their clients' traffic."""
+
+
+class IpvsCheck(StrEnum):
+    """What the host tests around a drain or removal."""
+
+    MAY_DRAIN = "may-drain"
+    """There is no `Objection`."""
+    MAY_REMOVE = "may-remove"
+    """The server is not in use, and there is no `Objection` to a removal."""
+    SERVICE_WORKS = "service-works"
+    """If another server was answering at the earlier check, one still is."""
 
 
 class Use(StrEnum):
@@ -41,14 +59,45 @@ class Use(StrEnum):
 
 IN_USE = (Use.OPEN, Use.PACKETS, Use.SERVED, Use.FLOWS, Use.PINNED, Use.LISTENING)
 """The verdicts that forbid a removal."""
+DEAD = (Use.UNREACHABLE, Use.REFUSING, Use.SILENT, Use.FAILING)
+
+
+class Health(StrEnum):
+    """Whether another real server with weight can take new clients."""
+
+    ANSWERING = "answering"
+    CLOSED = "closed"
+    FAILING = "failing"
+    """Its latest clients got no answer."""
+    FULL = "full"
+    """It has reached its upper connection threshold."""
+    SILENT = "silent"
+    """Neither the test nor its clients' traffic shows that it works."""
+
+
+class Objection(StrEnum):
+    """Why a real server must stay in service."""
+
+    NONE = "none"
+    LAST = "last"
+    """No other server has weight."""
+    ALONE = "alone"
+    """It may be working, and no other server is answering."""
+    HASHED = "hashed"
+    """The scheduler would keep choosing it at weight 0. This does not forbid a removal, which reassigns its clients."""
+
+
+JUDGE = read_script(__name__, "ipvs_use.judge.awk") + read_script(__name__, "ipvs_use.service.awk", DEAD=" ".join(DEAD))
+"""awk: turns the measurements into the line of `judge_use`."""
 
 JUDGE_USE = read_script(
     __name__,
     "ipvs_use.measure.sh",
     WATCH_SECONDS=WATCH_SECONDS,
     MAX_LISTING_SECONDS=MAX_LISTING_SECONDS,
-    JUDGE=read_script(__name__, "ipvs_use.judge.awk"),
+    MAX_TESTED_SERVERS=MAX_TESTED_SERVERS,
+    JUDGE=JUDGE,
 )
 """sh: defines `judge_use`."""
 
-REQUIRE_UNUSED = JUDGE_USE + read_script(__name__, "ipvs_use.step.sh", IN_USE=" ".join(IN_USE))
+CHECK_IPVS = JUDGE_USE + read_script(__name__, "ipvs_use.step.sh", IN_USE=" ".join(IN_USE))

@@ -1,16 +1,19 @@
-"""Judges whether the real servers that a prune names are in use. It is read only when a prune is being planned.
+"""Judges whether the real servers that a drain or prune names are in use. It is read only when one is being planned.
 
-It watches each server's packet counters for a few seconds, reads all its connection entries, and sends it one test
-connection or datagram.
+It watches the service's packet counters for a few seconds, and reads all its connection entries. The server and up to
+eight others each get one test connection or datagram.
 """
 
 import re
 from collections.abc import Iterable, Sequence
 
-from bot.core.change.ipvs_use import JUDGE_USE, Use
+from pydantic import Field
+
+from bot.core.change.ipvs_use import JUDGE_USE, Health, Objection, Use
 from bot.core.visit.probe import Cost, Facts, JoinedFacts, ParseError, Probe, Reading
 from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
+from bot.core.visit.units import Seconds
 
 PROTOCOL_FLAGS = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
 ENDPOINT = r"([0-9.]+|\[[0-9a-f:.]+\]):[0-9]+"
@@ -19,16 +22,23 @@ ENDPOINT = r"([0-9.]+|\[[0-9a-f:.]+\]):[0-9]+"
 READ_OPTIONS = (
     r"""{ ipvsadm -Sn && ipvsadm -Ln "$1" "$2" --thresholds; } | """
     r"""awk -v kind="$1" -v service="$2" -v server="$3" '
-  $1 == "-a" && $2 == kind && $3 == service && $5 == server { for (k = 6; k <= NF; k++) options = options " " $k; next }
-  $1 == "-a" && $2 == kind && $3 == service && $8 > 0 { others = 1 }
+  $1 == "-A" && $2 == kind && $3 == service { found = 1 }
+  $1 == "-a" && $2 == kind && $3 == service && $5 == server { for (k = 6; k <= NF; k++) options = options " " $k }
   $1 == "->" && $2 == server { options = options ($3 ? " -x " $3 : "") ($4 ? " -y " $4 : "") }
-  END { print "others " (others ? "yes" : "no") "," (options == "" ? " absent" : options) }'"""
+  END { print (!found ? "no such service" : options == "" ? "absent" : substr(options, 2)) }'"""
 )
-"""sh: prints whether another server of the service has weight, and the server's options: "others yes, -m -w 1 -x 9"."""
+"""sh: prints the server's options, such as "-m -w 1 -x 9", or "absent"."""
 
 _TARGET = rf"(host|[0-9]+) ({'|'.join(PROTOCOL_FLAGS.values())}) {ENDPOINT} {ENDPOINT}"
+_OTHER_SERVER = rf"{ENDPOINT}=({'|'.join(Health)})"
+# The gate of 0.4.0 does not report on the service.
+_SERVICE = (
+    rf"(?P<objection>{'|'.join(Objection)}) (?P<persistence>[0-9]{{1,10}}) "
+    rf"(?:-|(?P<others>{_OTHER_SERVER}(,{_OTHER_SERVER})*)) "
+)
 _LINE = re.compile(
-    rf"(?P<target>{_TARGET}) (?P<use>{'|'.join(Use)}) (?P<count>[0-9]{{1,18}}) (?P<options>[ -~]{{1,200}})"
+    rf"(?P<target>{_TARGET}) (?P<use>{'|'.join(Use)}) (?P<count>[0-9]{{1,18}}) "
+    rf"(?:{_SERVICE})?(?P<options>(-[gim]|absent|no such service)[ -~]{{0,200}})"
 )
 
 
@@ -42,6 +52,13 @@ class ServerUse(Facts):
     """Number of connections, packets, flows or clients behind that verdict."""
     options: str
     """Its ipvsadm options: forwarding method, weight, tunnel options and thresholds."""
+    objection: str = ""
+    """Why it must stay in service: "last" (no other server has weight), "alone" (no other is answering), "hashed" (the
+    scheduler would reject its clients at weight 0), or "none". Empty if that was not tested."""
+    others: dict[str, str] = Field(default_factory=dict)
+    """The service's other servers that have weight: "answering", "closed", "failing", "full" or "silent"."""
+    persistence: Seconds[int] = 0
+    """How long the service keeps sending a returning client to a drained server; 0 if it does not."""
 
 
 class IpvsServersFacts(Facts):
@@ -69,7 +86,15 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IpvsServers
         match = _LINE.fullmatch(line)
         if match is None:
             raise ParseError(f"expected a real server and its use, got {line[:60]!r}")
-        servers[match["target"]] = ServerUse(use=match["use"], count=int(match["count"]), options=match["options"])
+        other_servers = match["others"].split(",") if match["others"] else []
+        servers[match["target"]] = ServerUse(
+            use=match["use"],
+            count=int(match["count"]),
+            options=match["options"],
+            objection=match["objection"] or "",
+            others=dict(other.split("=") for other in other_servers),
+            persistence=int(match["persistence"] or 0),
+        )
     return IpvsServersFacts(servers=servers)
 
 

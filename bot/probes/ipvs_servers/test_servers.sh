@@ -17,6 +17,6 @@ while [ $# -ge 4 ]; do
   fi
   verdict=$($enter sh -c "$JUDGE_USE"'judge_use "$@"' sh "$kind" "$service" "$server") &&
     options=$($enter sh -c "$READ_OPTIONS" sh "$kind" "$service" "$server") &&
-    echo "$namespace $kind $service $server $verdict ${options#*, }"
+    echo "$namespace $kind $service $server $verdict $options"
 done 2>/dev/null # a server without a line is unknown
 :

@@ -5,11 +5,10 @@ import subprocess
 
 import pytest
 
-from bot.core.visit.scripts import read_script
+from bot.core.change.ipvs_use import JUDGE
 
-JUDGE = read_script("bot.core.change.ipvs_use", "ipvs_use.judge.awk")
 AWKS = [awk for awk in (["mawk"], ["gawk"], ["busybox", "awk"]) if shutil.which(awk[0])]
-SERVICE, SERVER = "10.60.0.1:80", "10.62.0.2:80"
+SERVICE, SERVER, SPARE = "10.60.0.1:80", "10.62.0.2:80", "10.62.0.3:80"
 HANGING = ["TCP 00:58 SYN_RECV"] * 3
 FLOW = ["UDP 04:59 UDP"]
 
@@ -45,24 +44,86 @@ CASES = {
     "not in the table": ({"row": ""}, ""),
 }
 
+ACCEPTS = {"spare_test": "accepted"}
+DIRECT = {"spare_row": "Route 1 0 0", "spare_test": "refused"}
+UDP = {"kind": "-u", "spare_test": "silent"}
+# The server accepts its test unless the case says otherwise. The result is the objection and the spare server's health.
+SERVICE_CASES = {
+    "a weight alone": ({}, "alone silent"),
+    "an accepted test": (ACCEPTS, "none answering"),
+    "no other weight": ({**ACCEPTS, "spare_row": "Masq 0 0 0"}, "last -"),
+    "already drained": ({"row": "Masq 0 0 0", "spare_row": "Masq 0 0 0"}, "none -"),
+    "both dead": ({"test": "refused", "spare_test": "refused"}, "none closed"),
+    "dead, and the last": ({"test": "refused", "spare_row": "Masq 0 0 0"}, "last -"),
+    "idle, so perhaps working": ({"test": "", "spare_test": "refused"}, "alone closed"),
+    "killed a moment ago": ({"spare_test": "refused", "spare": "9 90 90 999 999"}, "alone closed"),
+    "no route back": ({**ACCEPTS, "spare_entries": HANGING}, "alone failing"),
+    "recovered": ({**ACCEPTS, "spare_entries": ["TCP 00:30 SYN_RECV", "TCP 01:58 TIME_WAIT"]}, "none answering"),
+    "busy": ({**ACCEPTS, "spare_entries": ["TCP 00:59 SYN_RECV", "TCP 14:59 ESTABLISHED"]}, "none answering"),
+    "at its threshold": ({**ACCEPTS, "spare_thresholds": "10 0 6 4"}, "alone full"),
+    "below its threshold": ({**ACCEPTS, "spare_thresholds": "10 0 6 3"}, "none answering"),
+    "on the VIP only, with clients": ({**DIRECT, "spare": "5 25 0 999 0"}, "none answering"),
+    "on the VIP only, without clients": (DIRECT, "alone silent"),
+    "retransmissions of old connections": (
+        {**DIRECT, "spare": "0 25 0 999 0", "spare_entries": ["TCP 14:59 ESTABLISHED"]},
+        "alone silent",
+    ),
+    "an unread connection table": ({**DIRECT, "spare": "5 25 0 999 0", "end": ""}, "alone silent"),
+    "UDP replies": ({**UDP, "spare": "0 3 3 180 600"}, "none answering"),
+    "ICMP errors": ({**UDP, "spare": "0 3 3 180 264"}, "alone silent"),
+    "unanswered datagrams": ({**UDP, **ACCEPTS, "spare": "0 3 0 180 0"}, "alone failing"),
+    "an answered test datagram": ({**UDP, **DIRECT, **ACCEPTS}, "none answering"),
+    "source hashing": ({**ACCEPTS, "scheduler": "sh"}, "hashed answering"),
+    "Maglev hashing by port": ({**ACCEPTS, "scheduler": "mh (mh-port) persistent 60"}, "hashed answering"),
+    "hashing with a fallback": ({**ACCEPTS, "scheduler": "sh (sh-fallback,sh-port)"}, "none answering"),
+}
+
+
+def judge(awk, case) -> list[str]:
+    kind = case.get("kind", "-t")
+    row = case.get("row", "Masq 1 0 0")
+    lines = [
+        f"before   -> {SERVER} 0 0 0 0 0",
+        f"test {SERVER} {case.get('test', '')}",
+        f"test {SPARE} {case.get('spare_test', '')}",
+        f"after   -> {SERVER} {case.get('grown', '0 0 0 0 0')}",
+        f"after   -> {SPARE} {case.get('spare', '0 0 0 0 0')}",
+        f"neighbor 10.62.0.2 dev eth1 {case.get('neighbor', 'REACHABLE')}",
+        "timeouts Timeout (tcp tcpfin udp): 900 120 300",
+        f"expires_templates {case.get('expires_templates', 0)}",
+        *(f"entry {entry} 10.61.0.2:37920 {SERVICE} {SERVER}" for entry in case.get("entries", ())),
+        *(f"entry {entry} 10.61.0.2:37922 {SERVICE} {SPARE}" for entry in case.get("spare_entries", ())),
+        case.get("end", "entry complete"),
+        "thresholds   -> RemoteAddress:Port Uthreshold Lthreshold ActiveConn InActConn",
+        f"thresholds   -> {SPARE} {case.get('spare_thresholds', '0 0 9 9')}",
+        "table   -> RemoteAddress:Port Forward Weight ActiveConn InActConn",
+        f"table {'UDP' if kind == '-u' else 'TCP'}  {SERVICE} {case.get('scheduler', 'rr')}",
+        row and f"table   -> {SERVER} {row}",
+        f"table   -> {SPARE} {case.get('spare_row', 'Masq 1 0 0')}",
+    ]
+    variables = ["-v", f"kind={kind}", "-v", f"service={SERVICE}", "-v", f"server={SERVER}"]
+    result = subprocess.run(
+        [*awk, *variables, JUDGE], input="\n".join(lines), capture_output=True, text=True, timeout=30, check=False
+    )
+    assert (result.stderr, result.returncode) == ("", 0 if result.stdout else 1)
+    return result.stdout.split()
+
 
 @pytest.mark.parametrize("awk", AWKS, ids=lambda awk: awk[0])
 @pytest.mark.parametrize(("case", "verdict"), CASES.values(), ids=CASES)
 def test_the_verdict_follows_from_counters_entries_and_the_test(awk, case, verdict) -> None:
-    row = case.get("row", "Masq 1 0 0")
-    lines = [
-        f"before   -> {SERVER} 0 0 0 0 0",
-        f"test {case.get('test', '')}",
-        f"after   -> {SERVER} {case.get('grown', '0 0 0 0 0')}",
-        f"after   -> 10.62.0.3:80 {case.get('spare', '0 0 0 0 0')}",
-        f"neighbor 10.62.0.2 dev eth1 {case.get('neighbor', 'REACHABLE')}",
-        "timeouts Timeout (tcp tcpfin udp): 900 120 300",
-        *(f"entry {entry} 10.61.0.2:37920 {SERVICE} {SERVER}" for entry in case.get("entries", ())),
-        case.get("end", "entry complete"),
-        row and f"table   -> {SERVER} {row}",
-    ]
-    variables = ["-v", f"kind={case.get('kind', '-t')}", "-v", f"service={SERVICE}", "-v", f"server={SERVER}"]
-    result = subprocess.run(
-        [*awk, *variables, JUDGE], input="\n".join(lines), capture_output=True, text=True, timeout=30, check=False
-    )
-    assert (result.stdout.strip(), result.stderr, result.returncode) == (verdict, "", 0 if verdict else 1)
+    assert " ".join(judge(awk, case)[:2]) == verdict
+
+
+@pytest.mark.parametrize("awk", AWKS, ids=lambda awk: awk[0])
+@pytest.mark.parametrize(("case", "expected"), SERVICE_CASES.values(), ids=SERVICE_CASES)
+def test_a_working_server_stays_unless_another_is_answering(awk, case, expected) -> None:
+    _, _, objection, _, others = judge(awk, {"test": "accepted", **case})
+    assert f"{objection} {others.removeprefix(f'{SPARE}=')}" == expected
+
+
+@pytest.mark.parametrize("awk", AWKS, ids=lambda awk: awk[0])
+@pytest.mark.parametrize(("expires_templates", "seconds"), [(0, "777"), (1, "0")])
+def test_persistence_counts_unless_it_ends_with_the_weight(awk, expires_templates, seconds) -> None:
+    case = {"scheduler": "wrr persistent 777 mask 255.255.255.0", "expires_templates": expires_templates}
+    assert judge(awk, case)[3] == seconds

@@ -47,6 +47,14 @@ def compare_with_root_mode(gate: GateHost, change: Change) -> str:
     return entry
 
 
+def compare_rollback_with_root_mode(gate: GateHost, change: Change, entry: str) -> None:
+    ledger_entry = gate.root / "ledger" / change.id
+    ledger_entry.mkdir(parents=True, exist_ok=True)
+    (ledger_entry / "change").write_text(entry)
+    (ledger_entry / "state").write_text("confirmed 1\n")
+    compare_with_root_mode(gate, inverse_change(change, "c0ffee02", "-", "-", "-"))
+
+
 def list_command_ids(path: Path) -> tuple[str, ...]:
     return tuple(re.findall(r"\t\w+\|([^|]+)", format_change_request("check", plan_case(path), CATALOG)))
 
@@ -70,11 +78,7 @@ def test_the_suggested_rules_allow_a_plan_and_its_revert(gate: GateHost, action:
         assert len(rules) > 1, f"{path.name} is allowed on a read-only host"
         entry = compare_with_root_mode(gate, change)
         if change.plan.inverse:
-            ledger_entry = gate.root / "ledger" / change.id
-            ledger_entry.mkdir(parents=True, exist_ok=True)
-            (ledger_entry / "change").write_text(entry)
-            (ledger_entry / "state").write_text("confirmed 1\n")
-            compare_with_root_mode(gate, inverse_change(change, "c0ffee02", "-", "-", "-"))
+            compare_rollback_with_root_mode(gate, change, entry)
 
 
 def test_every_action_has_a_gate_test_on_a_booted_machine() -> None:
@@ -102,7 +106,10 @@ def test_the_action_of_a_plugin_works_as_the_manual_declares_it(tmp_path: Path) 
         assert gate.send(request).status == 0
 
 
-def test_an_ipvs_prune_planned_by_release_a801793f_still_passes(gate: GateHost) -> None:
-    change = Change.model_validate_json(Path(__file__).with_name("released_ipvs_prune.json").read_bytes())
+@pytest.mark.parametrize(
+    "file", ["released_ipvs_prune.json", "released_ipvs_prune_tunnel.json"], ids=["a801793f", "517cfc4b"]
+)
+def test_an_ipvs_prune_of_an_earlier_release_and_its_rollback_still_pass(gate: GateHost, file: str) -> None:
+    change = Change.model_validate_json(Path(__file__).with_name(file).read_bytes())
     gate.allow("allow read", "allow ipvs.prune host 10.9.0.1:6379")
-    compare_with_root_mode(gate, change)
+    compare_rollback_with_root_mode(gate, change, compare_with_root_mode(gate, change))

@@ -314,7 +314,7 @@ def is_read(argv: list[str], scripts: set[str]) -> bool:
         case ["sh", "-c", script, *_]:
             return script in scripts or ("sleep" in script and "kill" not in script)
         case ["netdiag-traffic", "note" | "check" | "check-logins"] | [
-            "netdiag-main-process" | "netdiag-ipvs-unused",
+            "netdiag-main-process" | "netdiag-ipvs" | "netdiag-ipvs-unused",
             *_,
         ]:
             return True

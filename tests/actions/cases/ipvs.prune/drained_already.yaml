@@ -11,10 +11,12 @@ card: |
   remove 10.0.2.4:80 from 10.9.0.1:6379
   IPVS stops sending new clients to 10.0.2.4:80.
   - Change: 10.0.2.4:80 of 10.9.0.1:6379/tcp is removed
-  - Does: Stops if the server is in use.
+  - Does: Stops if the server is in use, or the service needs it.
   - Does: Deletes it from the IPVS table.
-  - Runs: # Stops if the server is in use.
+  - Does: Rolls back if the service stops answering.
+  - Runs: # Stops if the server is in use, or the service needs it.
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.4:80
+  - Runs: # Rolls back if the service stops answering.
   - Risk: medium
   - Impact: the server has no recent traffic
   - To keep it: If the table is loaded from a file at boot, save it again.
@@ -24,66 +26,51 @@ card: |
   - Change: 10.0.2.4:80 of 10.9.0.1:6379/tcp is put back, and gets no new connections (weight 0)
   - Risk: medium
   - Impact: no traffic is interrupted
-  - Does not fix: the reason for the prune
+  - Does not fix: the reason for taking it out of service
   - Result: 10.0.2.4:80 back in 10.9.0.1:6379
 plan:
   steps:
-  - [netdiag-ipvs-unused, -t, '10.9.0.1:6379', '10.0.2.4:80']
+  - [netdiag-ipvs, may-remove, -t, '10.9.0.1:6379', '10.0.2.4:80']
   - [ipvsadm, -d, -t, '10.9.0.1:6379', -r, '10.0.2.4:80']
+  - [netdiag-ipvs, service-works, -t, '10.9.0.1:6379', '10.0.2.4:80']
   precondition:
-  - - - readlink
-      - /proc/self/ns/net
+  - - [readlink, /proc/self/ns/net]
     - equals
     - net:[4026531840]
   - - - sh
       - -c
-      - "{ ipvsadm -Sn && ipvsadm -Ln \"$1\" \"$2\" --thresholds; } | awk -v kind=\"$1\" -v service=\"$2\" -v server=\"\
-        $3\" '\n  $1 == \"-a\" && $2 == kind && $3 == service && $5 == server { how = $6 \" \" $7 \" \" $8; next }\n\
-        \  $1 == \"-a\" && $2 == kind && $3 == service && $8 > 0 { others = 1 }\n  $1 == \"->\" && $2 == server {\
-        \ limits = $3 \" \" $4 }\n  END { print (how == \"\" ? \"absent\" : how \" \" limits) \", others \" (others\
-        \ ? \"yes\" : \"no\") }'"
+      - |-
+        { ipvsadm -Sn && ipvsadm -Ln "$1" "$2" --thresholds; } | awk -v kind="$1" -v service="$2" -v server="$3" '
+          $1 == "-A" && $2 == kind && $3 == service { found = 1 }
+          $1 == "-a" && $2 == kind && $3 == service && $5 == server { for (k = 6; k <= NF; k++) options = options " " $k }
+          $1 == "->" && $2 == server { options = options ($3 ? " -x " $3 : "") ($4 ? " -y " $4 : "") }
+          END { print (!found ? "no such service" : options == "" ? "absent" : substr(options, 2)) }'
       - sh
       - -t
       - 10.9.0.1:6379
       - 10.0.2.4:80
     - equals
-    - -m -w 0 0 0, others yes
+    - -m -w 0
   inverse:
-  - - ipvsadm
-    - -a
-    - -t
-    - 10.9.0.1:6379
-    - -r
-    - 10.0.2.4:80
-    - -m
-    - -w
-    - '0'
-  - - ipvsadm
-    - -e
-    - -t
-    - 10.9.0.1:6379
-    - -r
-    - 10.0.2.4:80
-    - -m
-    - -w
-    - '0'
+  - [ipvsadm, -a, -t, '10.9.0.1:6379', -r, '10.0.2.4:80', -m, -w, '0']
+  - [ipvsadm, -e, -t, '10.9.0.1:6379', -r, '10.0.2.4:80', -m, -w, '0']
   verify:
-  - - - readlink
-      - /proc/self/ns/net
+  - - [readlink, /proc/self/ns/net]
     - equals
     - net:[4026531840]
   - - - sh
       - -c
-      - "{ ipvsadm -Sn && ipvsadm -Ln \"$1\" \"$2\" --thresholds; } | awk -v kind=\"$1\" -v service=\"$2\" -v server=\"\
-        $3\" '\n  $1 == \"-a\" && $2 == kind && $3 == service && $5 == server { how = $6 \" \" $7 \" \" $8; next }\n\
-        \  $1 == \"-a\" && $2 == kind && $3 == service && $8 > 0 { others = 1 }\n  $1 == \"->\" && $2 == server {\
-        \ limits = $3 \" \" $4 }\n  END { print (how == \"\" ? \"absent\" : how \" \" limits) \", others \" (others\
-        \ ? \"yes\" : \"no\") }'"
+      - |-
+        { ipvsadm -Sn && ipvsadm -Ln "$1" "$2" --thresholds; } | awk -v kind="$1" -v service="$2" -v server="$3" '
+          $1 == "-A" && $2 == kind && $3 == service { found = 1 }
+          $1 == "-a" && $2 == kind && $3 == service && $5 == server { for (k = 6; k <= NF; k++) options = options " " $k }
+          $1 == "->" && $2 == server { options = options ($3 ? " -x " $3 : "") ($4 ? " -y " $4 : "") }
+          END { print (!found ? "no such service" : options == "" ? "absent" : substr(options, 2)) }'
       - sh
       - -t
       - 10.9.0.1:6379
       - 10.0.2.4:80
     - equals
-    - absent, others yes
+    - absent
   takes: 0
   rests: 60

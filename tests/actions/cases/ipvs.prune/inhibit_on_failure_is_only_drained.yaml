@@ -9,9 +9,13 @@ card: |
   drain 10.0.3.3:80 (weight 1 → 0)
   IPVS stops sending new clients to 10.0.3.3:80.
   - Change: 10.0.3.3:80 of 10.9.0.1:6379/tcp is drained (weight 0)
+  - Does: Stops if the service needs this server.
   - Does: Sets its weight to 0, so it gets no new clients.
+  - Does: Rolls back if the service stops answering.
   - Does: Watches for 31 s, and fails if keepalived puts it back.
+  - Runs: # Stops if the service needs this server.
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.3.3:80 -m -w 0
+  - Runs: # Rolls back if the service stops answering.
   - Runs: # Watches for 31 s, and fails if keepalived puts it back.
   - Risk: medium
   - Impact: the server is dead (its port is closed), but is only drained (inhibit_on_failure); keepalived puts it back on restart, or when its health check recovers
@@ -22,6 +26,6 @@ card: |
   - Change: 10.0.3.3:80 of 10.9.0.1:6379/tcp gets new connections again (weight 1)
   - Risk: medium
   - Impact: clients cannot connect if the server is down
-  - Does not fix: the reason for the prune
+  - Does not fix: the reason for taking it out of service
   - Result: 10.0.3.3:80 weight 0 → 1
 plan: {takes: 31}

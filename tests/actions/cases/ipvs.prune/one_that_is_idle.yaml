@@ -10,14 +10,16 @@ card: |
   remove 10.0.2.2:80 from 10.9.0.1:6379
   IPVS stops sending new clients to 10.0.2.2:80.
   - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is removed
-  - Does: Stops if the server is in use.
+  - Does: Stops if the server is in use, or the service needs it.
   - Does: Sets its weight to 0, so it gets no new clients.
   - Does: Stops if the server is in use.
   - Does: Deletes it from the IPVS table.
-  - Runs: # Stops if the server is in use.
+  - Does: Rolls back if the service stops answering.
+  - Runs: # Stops if the server is in use, or the service needs it.
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:80 -m -w 0
   - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.2:80
+  - Runs: # Rolls back if the service stops answering.
   - Risk: medium
   - Impact: the server has no recent traffic, but may be healthy
   - To keep it: If the table is loaded from a file at boot, save it again.
@@ -27,5 +29,5 @@ card: |
   - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is put back and gets new connections again (weight 1)
   - Risk: medium
   - Impact: clients cannot connect if the server is down
-  - Does not fix: the reason for the prune
+  - Does not fix: the reason for taking it out of service
   - Result: 10.0.2.2:80 back in 10.9.0.1:6379

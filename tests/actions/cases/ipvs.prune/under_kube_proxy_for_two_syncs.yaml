@@ -12,14 +12,16 @@ card: |
   remove 10.0.2.2:80 from 10.9.0.1:6379
   IPVS stops sending new clients to 10.0.2.2:80. Kubernetes has no such Service.
   - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is removed
-  - Does: Stops if the server is in use.
+  - Does: Stops if the server is in use, or the service needs it.
   - Does: Sets its weight to 0, so it gets no new clients.
   - Does: Deletes it from the IPVS table.
+  - Does: Rolls back if the service stops answering.
   - Does: Watches for 31 s, and fails if kube-proxy puts it back.
   - Does: Watches for another 31 s.
-  - Runs: # Stops if the server is in use.
+  - Runs: # Stops if the server is in use, or the service needs it.
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:80 -m -w 0
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.2:80
+  - Runs: # Rolls back if the service stops answering.
   - Runs: # Watches for 31 s, and fails if kube-proxy puts it back.
   - Runs: # Watches for another 31 s.
   - Risk: medium
@@ -31,75 +33,86 @@ card: |
   - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is put back and gets new connections again (weight 1)
   - Risk: medium
   - Impact: clients cannot connect if the server is down
-  - Does not fix: the reason for the prune
+  - Does not fix: the reason for taking it out of service
   - Result: 10.0.2.2:80 back in 10.9.0.1:6379
 plan:
   steps:
-  - [netdiag-ipvs-unused, -t, '10.9.0.1:6379', '10.0.2.2:80']
+  - [netdiag-ipvs, may-remove, -t, '10.9.0.1:6379', '10.0.2.2:80']
   - [ipvsadm, -e, -t, '10.9.0.1:6379', -r, '10.0.2.2:80', -m, -w, '0']
   - [ipvsadm, -d, -t, '10.9.0.1:6379', -r, '10.0.2.2:80']
-  - [sh, -c, "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  if ipvsadm -Ln \"$1\" \"$2\" | awk -v\
-      \ server=\"$3\" '$1 == \"->\" && $2 == server && $4 > 0 { up = 1 } END { exit !up }'; then\n    echo \"the program\
-      \ that manages the table put $3 back into service\"; exit 1\n  fi\n  read -r up rest </proc/uptime\n  [ \"${up%.*}\"\
-      \ -lt \"$end\" ] || exit 0\n  sleep 1\ndone", sh, -t, '10.9.0.1:6379', '10.0.2.2:80', '31']
-  - [sh, -c, "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  if ipvsadm -Ln \"$1\" \"$2\" | awk -v\
-      \ server=\"$3\" '$1 == \"->\" && $2 == server && $4 > 0 { up = 1 } END { exit !up }'; then\n    echo \"the program\
-      \ that manages the table put $3 back into service\"; exit 1\n  fi\n  read -r up rest </proc/uptime\n  [ \"${up%.*}\"\
-      \ -lt \"$end\" ] || exit 0\n  sleep 1\ndone", sh, -t, '10.9.0.1:6379', '10.0.2.2:80', '31']
+  - [netdiag-ipvs, service-works, -t, '10.9.0.1:6379', '10.0.2.2:80']
+  - - sh
+    - -c
+    - |-
+      read -r up rest </proc/uptime; end=$((${up%.*} + $4))
+      while :; do
+        if ipvsadm -Ln "$1" "$2" | awk -v server="$3" '$1 == "->" && $2 == server && $4 > 0 { up = 1 } END { exit !up }'; then
+          echo "the program that manages the table put $3 back into service"; exit 1
+        fi
+        read -r up rest </proc/uptime
+        [ "${up%.*}" -lt "$end" ] || exit 0
+        sleep 1
+      done
+    - sh
+    - -t
+    - 10.9.0.1:6379
+    - 10.0.2.2:80
+    - '31'
+  - - sh
+    - -c
+    - |-
+      read -r up rest </proc/uptime; end=$((${up%.*} + $4))
+      while :; do
+        if ipvsadm -Ln "$1" "$2" | awk -v server="$3" '$1 == "->" && $2 == server && $4 > 0 { up = 1 } END { exit !up }'; then
+          echo "the program that manages the table put $3 back into service"; exit 1
+        fi
+        read -r up rest </proc/uptime
+        [ "${up%.*}" -lt "$end" ] || exit 0
+        sleep 1
+      done
+    - sh
+    - -t
+    - 10.9.0.1:6379
+    - 10.0.2.2:80
+    - '31'
   precondition:
-  - - - readlink
-      - /proc/self/ns/net
+  - - [readlink, /proc/self/ns/net]
     - equals
     - net:[4026531840]
   - - - sh
       - -c
-      - "{ ipvsadm -Sn && ipvsadm -Ln \"$1\" \"$2\" --thresholds; } | awk -v kind=\"$1\" -v service=\"$2\" -v server=\"\
-        $3\" '\n  $1 == \"-a\" && $2 == kind && $3 == service && $5 == server { how = $6 \" \" $7 \" \" $8; next }\n\
-        \  $1 == \"-a\" && $2 == kind && $3 == service && $8 > 0 { others = 1 }\n  $1 == \"->\" && $2 == server {\
-        \ limits = $3 \" \" $4 }\n  END { print (how == \"\" ? \"absent\" : how \" \" limits) \", others \" (others\
-        \ ? \"yes\" : \"no\") }'"
+      - |-
+        { ipvsadm -Sn && ipvsadm -Ln "$1" "$2" --thresholds; } | awk -v kind="$1" -v service="$2" -v server="$3" '
+          $1 == "-A" && $2 == kind && $3 == service { found = 1 }
+          $1 == "-a" && $2 == kind && $3 == service && $5 == server { for (k = 6; k <= NF; k++) options = options " " $k }
+          $1 == "->" && $2 == server { options = options ($3 ? " -x " $3 : "") ($4 ? " -y " $4 : "") }
+          END { print (!found ? "no such service" : options == "" ? "absent" : substr(options, 2)) }'
       - sh
       - -t
       - 10.9.0.1:6379
       - 10.0.2.2:80
     - equals
-    - -m -w 1 0 0, others yes
+    - -m -w 1
   inverse:
-  - - ipvsadm
-    - -a
-    - -t
-    - 10.9.0.1:6379
-    - -r
-    - 10.0.2.2:80
-    - -m
-    - -w
-    - '1'
-  - - ipvsadm
-    - -e
-    - -t
-    - 10.9.0.1:6379
-    - -r
-    - 10.0.2.2:80
-    - -m
-    - -w
-    - '1'
+  - [ipvsadm, -a, -t, '10.9.0.1:6379', -r, '10.0.2.2:80', -m, -w, '1']
+  - [ipvsadm, -e, -t, '10.9.0.1:6379', -r, '10.0.2.2:80', -m, -w, '1']
   verify:
-  - - - readlink
-      - /proc/self/ns/net
+  - - [readlink, /proc/self/ns/net]
     - equals
     - net:[4026531840]
   - - - sh
       - -c
-      - "{ ipvsadm -Sn && ipvsadm -Ln \"$1\" \"$2\" --thresholds; } | awk -v kind=\"$1\" -v service=\"$2\" -v server=\"\
-        $3\" '\n  $1 == \"-a\" && $2 == kind && $3 == service && $5 == server { how = $6 \" \" $7 \" \" $8; next }\n\
-        \  $1 == \"-a\" && $2 == kind && $3 == service && $8 > 0 { others = 1 }\n  $1 == \"->\" && $2 == server {\
-        \ limits = $3 \" \" $4 }\n  END { print (how == \"\" ? \"absent\" : how \" \" limits) \", others \" (others\
-        \ ? \"yes\" : \"no\") }'"
+      - |-
+        { ipvsadm -Sn && ipvsadm -Ln "$1" "$2" --thresholds; } | awk -v kind="$1" -v service="$2" -v server="$3" '
+          $1 == "-A" && $2 == kind && $3 == service { found = 1 }
+          $1 == "-a" && $2 == kind && $3 == service && $5 == server { for (k = 6; k <= NF; k++) options = options " " $k }
+          $1 == "->" && $2 == server { options = options ($3 ? " -x " $3 : "") ($4 ? " -y " $4 : "") }
+          END { print (!found ? "no such service" : options == "" ? "absent" : substr(options, 2)) }'
       - sh
       - -t
       - 10.9.0.1:6379
       - 10.0.2.2:80
     - equals
-    - absent, others yes
+    - absent
   takes: 62
   rests: 60

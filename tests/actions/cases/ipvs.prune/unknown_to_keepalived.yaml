@@ -5,14 +5,16 @@ card: |
   remove 10.0.2.2:80 from 10.9.0.1:6379
   IPVS stops sending new clients to 10.0.2.2:80.
   - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is removed
-  - Does: Stops if the server is in use.
+  - Does: Stops if the server is in use, or the service needs it.
   - Does: Sets its weight to 0, so it gets no new clients.
   - Does: Stops if the server is in use.
   - Does: Deletes it from the IPVS table.
-  - Runs: # Stops if the server is in use.
+  - Does: Rolls back if the service stops answering.
+  - Runs: # Stops if the server is in use, or the service needs it.
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:80 -m -w 0
   - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.2:80
+  - Runs: # Rolls back if the service stops answering.
   - Risk: medium
   - Impact: the server was not tested yet; the change stops if it is in use
   - To keep it: Whatever added the server may add it again; it is not in /etc/lvs.conf or its includes.
@@ -22,6 +24,6 @@ card: |
   - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is put back and gets new connections again (weight 1)
   - Risk: medium
   - Impact: clients cannot connect if the server is down
-  - Does not fix: the reason for the prune
+  - Does not fix: the reason for taking it out of service
   - Result: 10.0.2.2:80 back in 10.9.0.1:6379
 plan: {takes: 0}

@@ -1,0 +1,38 @@
+with: {netns: host, service: "10.9.0.1:6379/tcp", real_server: "10.0.2.2:6379"}
+inventory: {ipvs: {"10.9.0.1:6379/tcp": ["10.0.2.2:6379"]}}
+facts:
+  ipvs_servers:
+    servers:
+      host -t 10.9.0.1:6379 10.0.2.2:6379:
+        {use: listening, count: 0, options: -m -w 1, objection: none,
+         others: {"10.0.2.3:80": answering, "10.0.2.5:80": closed}}
+plan:
+  steps:
+  - [netdiag-ipvs, may-drain, -t, "10.9.0.1:6379", "10.0.2.2:6379"]
+  - [ipvsadm, -e, -t, "10.9.0.1:6379", -r, "10.0.2.2:6379", -m, -w, "0"]
+  - [netdiag-ipvs, service-works, -t, "10.9.0.1:6379", "10.0.2.2:6379"]
+  inverse:
+  - [ipvsadm, -e, -t, "10.9.0.1:6379", -r, "10.0.2.2:6379", -m, -w, "1"]
+  rests: 0
+card: |
+  drain 10.0.2.2:6379 (weight 1 → 0)
+  IPVS stops sending new clients to 10.0.2.2:6379.
+  - Change: 10.0.2.2:6379 of 10.9.0.1:6379/tcp is drained (weight 0)
+  - Does: Stops if the service needs this server.
+  - Does: Sets its weight to 0, so it gets no new clients.
+  - Does: Rolls back if the service stops answering.
+  - Runs: # Stops if the service needs this server.
+  - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:6379 -m -w 0
+  - Runs: # Rolls back if the service stops answering.
+  - Risk: medium
+  - Impact: the server is healthy (it accepted a test connection); new clients go to 2 other servers (1 answering)
+  - Does not fix: its open connections and UDP flows stay on it until they end
+  - To keep it: A reboot or a reload of the IPVS table ends the drain.
+  - Result: 10.0.2.2:6379 weight 1 → 0
+  Undo: undrain 10.0.2.2:6379 (weight 0 → 1)
+  New clients are sent there as before.
+  - Change: 10.0.2.2:6379 of 10.9.0.1:6379/tcp gets new connections again (weight 1)
+  - Risk: medium
+  - Impact: clients cannot connect if the server is down
+  - Does not fix: the reason for taking it out of service
+  - Result: 10.0.2.2:6379 weight 0 → 1
