@@ -5,7 +5,7 @@ A request is one line of tab-separated records, each a list of words separated b
 
 import hashlib
 import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache, lru_cache
 from typing import Any
 
@@ -37,20 +37,22 @@ def probe_file_name(probe: Probe[Any]) -> str:
 
 
 @cache
-def list_previous_files() -> Mapping[str, str]:
-    """The previous release's file for each built-in probe. Today's parsers still read its output."""
-    return {file.partition(".")[0]: file for file in read_script(__name__, "previous_probes.txt").split()}
+def list_released_files() -> Mapping[str, Mapping[str, str]]:
+    """The file of each built-in probe by release, newest first. Today's parsers still read their output."""
+    files_by_release = {}
+    for section in read_script(__name__, "previous_probes.txt").split("\n\n"):
+        heading, *files = section.split()
+        files_by_release[heading.strip("[]")] = {file.partition(".")[0]: file for file in files}
+    return files_by_release
 
 
 def format_visit_request(
-    probes: Sequence[Probe[Any]], *, nonce: str, window: float, previous: Collection[str] = ()
+    probes: Sequence[Probe[Any]], *, nonce: str, window: float, older_files: Mapping[str, str] | None = None
 ) -> str:
-    """`previous` names the probes to run in the version of the previous release."""
+    """`older_files` has, by name, the files of an earlier release to run instead of the current ones."""
+    older_files = older_files or {}
     parameter_records = (("with", *item) for item in list_parameters(probes).items())
-    probe_records = (
-        ("probe", list_previous_files()[probe.name] if probe.name in previous else probe_file_name(probe))
-        for probe in probes
-    )
+    probe_records = (("probe", older_files.get(probe.name) or probe_file_name(probe)) for probe in probes)
     interval_centiseconds = min(sample_interval(window), _MAX_INTERVAL_CENTISECONDS)
     return join_records(("visit", nonce, str(interval_centiseconds)), *parameter_records, *probe_records)
 

@@ -1,13 +1,13 @@
 """Sends a visit's program to a host. This needs no playbooks, so `netdiag diagnose` can do it before they load."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
 from bot.core.gate.requests import (
     MISSING_PROBE_REASON,
     format_visit_request,
-    list_previous_files,
+    list_released_files,
     probe_file_name,
     read_refusal,
 )
@@ -24,10 +24,20 @@ RawVisit = tuple[Sequence[Probe[Any]], str, datetime, ProgramOutput | HostFailur
 
 
 async def run_visit(shell: Shell, clock: Clock, host: Host, probes: Sequence[Probe[Any]], window: float) -> RawVisit:
-    """If the host's gate is still that of the previous release, the visit is repeated with the probes that it has."""
+    """If the host's gate is still that of an earlier release, the visit is repeated with the probes that it has."""
     raw_visit = await _send_visit(shell, clock, host, probes, window)
-    if host.uses_gate and (outdated_names := _list_outdated_probes(raw_visit)):
-        return await _send_visit(shell, clock, host, probes, window, previous=outdated_names)
+    if not host.uses_gate:
+        return raw_visit
+    older_files: dict[str, str] = {}
+    for released_files in list_released_files().values():
+        untried_files = {
+            probe.name: released_files[probe.name]
+            for probe in _list_missing_probes(raw_visit)
+            if released_files.get(probe.name) not in (None, older_files.get(probe.name), probe_file_name(probe))
+        }
+        if untried_files:
+            older_files |= untried_files
+            raw_visit = await _send_visit(shell, clock, host, probes, window, older_files=older_files)
     return raw_visit
 
 
@@ -38,11 +48,11 @@ async def _send_visit(
     probes: Sequence[Probe[Any]],
     window: float,
     *,
-    previous: Collection[str] = (),
+    older_files: Mapping[str, str] | None = None,
 ) -> RawVisit:
     nonce = clock.token()
     if host.uses_gate:
-        program = format_visit_request(probes, nonce=nonce, window=window, previous=previous)
+        program = format_visit_request(probes, nonce=nonce, window=window, older_files=older_files)
     else:
         program = visit.compose_program(probes, nonce=nonce, window=window)
     timeout_seconds, max_bytes = visit.program_limits(probes, window)
@@ -61,18 +71,17 @@ async def _send_visit(
     return probes, nonce, started, output
 
 
-def _list_outdated_probes(raw_visit: RawVisit) -> set[str]:
-    """The probes that the gate lacks, and for which a file of the previous release reads the same facts."""
+def _list_missing_probes(raw_visit: RawVisit) -> list[Probe[Any]]:
+    """The built-in probes that the gate lacks."""
     probes, nonce, _, output = raw_visit
     if isinstance(output, HostFailure) or MISSING_PROBE_REASON.encode() not in output.stdout:
-        return set()
+        return []
     readings = split_sections(output.stdout, probes, nonce=nonce).readings
     # A plugin's probe, or a variant that reads more than the ordinary one, has the same name but another meaning.
     ordinary_files = {probe_file_name(probe) for probe in catalog().values() if not probe.package}
-    return {
-        probe.name
+    return [
+        probe
         for probe in probes
-        if probe.name in list_previous_files()
-        and probe_file_name(probe) in ordinary_files
+        if probe_file_name(probe) in ordinary_files
         and any(reading.stderr.startswith(MISSING_PROBE_REASON) for reading in readings.get(probe.name, {}).values())
-    }
+    ]

@@ -1,4 +1,4 @@
-"""The bot reads a host whose gate is still that of the previous release. The gate's files come from Git's history."""
+"""The bot reads a host whose gate is still that of an earlier release. The gate's files come from Git's history."""
 
 import json
 import subprocess
@@ -11,7 +11,7 @@ import pytest
 
 from bot import probes
 from bot.app.system import SystemClock
-from bot.core.gate.requests import MISSING_PROBE_REASON, list_previous_files
+from bot.core.gate.requests import MISSING_PROBE_REASON, list_released_files
 from bot.core.hosts.host import Host
 from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.probe import Unknown
@@ -22,7 +22,7 @@ from bot.engine.show.topics import TOPICS
 from tests.fakes.gate import GateHost
 
 pytestmark = pytest.mark.needs("namespaces", "git", "ip", "ss")
-PREVIOUS_RELEASE = "fa64b8e7"
+COMMITS = {"0.4.0": "517cfc4b", "0.3.0": "fa64b8e7"}
 HOST = Host(name="web-1", address="127.0.0.1", gate=True)
 PROBES = probes.catalog()
 OWN_HOST = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
@@ -46,13 +46,18 @@ class GateShell:
         return ProgramOutput(response.stdout, response.status, root=True, root_reason="", host_key="key")
 
 
+@pytest.fixture(scope="module", params=list_released_files())
+def release(request: pytest.FixtureRequest) -> str:
+    return request.param
+
+
 @pytest.fixture(scope="module")
-def gate(tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
+def gate(release: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     checkout = Path(__file__).parents[3]
-    command = ["git", "-c", f"safe.directory={checkout}", "archive", PREVIOUS_RELEASE, "bot", "netdiag_demo"]
+    command = ["git", "-c", f"safe.directory={checkout}", "archive", COMMITS[release], "bot", "netdiag_demo"]
     archive = subprocess.run(command, cwd=checkout, capture_output=True, check=False)
     if archive.returncode:
-        pytest.skip(f"this clone does not have {PREVIOUS_RELEASE}: {archive.stderr.decode()}")
+        pytest.skip(f"this clone does not have {COMMITS[release]}: {archive.stderr.decode()}")
     source = tmp_path_factory.mktemp("release")
     subprocess.run(["tar", "-x"], cwd=source, input=archive.stdout, check=True)
     root = tmp_path_factory.mktemp("gate")
@@ -66,10 +71,11 @@ def gate(tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
         yield host
 
 
-def test_the_listed_files_are_those_of_the_release(gate):
+def test_the_listed_files_are_those_of_the_release(gate, release):
     installed = {file.name for file in (gate.root / "current/probes").iterdir()}
-    assert set(list_previous_files().values()) <= installed
-    assert set(list_previous_files()) == {name.partition(".")[0] for name in installed}
+    listed = list_released_files()[release]
+    assert set(listed.values()) <= installed
+    assert set(listed) == {name.partition(".")[0] for name in installed}
 
 
 def list_failures(snapshot):
@@ -97,12 +103,12 @@ async def test_a_variant_is_not_replaced_by_the_ordinary_probe(gate):
     shell = GateShell(gate)
     variant = replace(PROBES["identity"], timeout=99)
     snapshot = await Observer(shell, SystemClock(), PROBES).run_probe(HOST, variant)
-    assert snapshot.facts("identity") == Unknown(MISSING_PROBE_REASON)
+    assert snapshot.facts("identity").reason.startswith(MISSING_PROBE_REASON)
     assert len(shell.requests) == 1
 
 
 @pytest.mark.parametrize("topic", TOPICS)
-async def test_show_says_how_to_upgrade_the_gate(gate, topic):
+async def test_show_works_or_says_how_to_upgrade_the_gate(gate, release, topic):
     reader = TopicReader(Observer(GateShell(gate), SystemClock(), PROBES), TOPICS[topic])
     counts = count_host(topic, HOST, await reader.visit(HOST))
-    assert "netdiag gate script" in " ".join(counts.unread)
+    assert ("netdiag gate script" in " ".join(counts.unread)) == (release == "0.3.0")
