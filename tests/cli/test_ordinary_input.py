@@ -8,8 +8,9 @@ import pytest
 
 from bot.actions import catalog
 from bot.adapters.files.inventory import load_inventory
+from bot.cli.change.propose import parse_words
 from bot.core.change.change_request import DirectChangeRequest, parse_change_request
-from bot.core.errors import ConfigError
+from bot.core.errors import ConfigError, RequestError
 from bot.engine.assistant.operations import OPERATIONS
 from bot.engine.assistant.service import parse_arguments
 from bot.settings import load_settings
@@ -40,6 +41,29 @@ def test_ports_and_booleans_may_be_quoted(tmp_path: Path) -> None:
 def test_an_exported_inventory_may_have_an_upper_case_suffix_and_a_float_port(tmp_path: Path) -> None:
     (tmp_path / "HOSTS.TOML").write_text("[web.hosts.web1]\nansible_port = 2222.0\n")
     assert load_inventory(tmp_path).hosts["web1"].port == 2222
+
+
+@pytest.mark.parametrize(
+    ("typed", "params"),
+    [
+        (
+            "net.ipv4.tcp_rmem=4096 131072 6291456 persist=true",
+            {"net.ipv4.tcp_rmem": "4096 131072 6291456", "persist": "true"},
+        ),
+        (
+            "key=net.ipv4.ip_local_port_range value=1024 65000",
+            {"key": "net.ipv4.ip_local_port_range", "value": "1024 65000"},
+        ),
+    ],
+)
+def test_the_values_of_a_sysctl_need_no_quotes(typed: str, params: dict[str, str]) -> None:
+    assert parse_words(typed.split()) == params
+
+
+@pytest.mark.parametrize("typed", ["4096", "tcp=900 60", "net.ipv4.tcp_rmem=4096 netns=shop 131072", "net.a=1 please"])
+def test_any_other_stray_word_is_not_added_to_a_value(typed: str) -> None:
+    with pytest.raises(RequestError, match="is not a parameter"):
+        parse_words(typed.split())
 
 
 def test_json_numbers_and_booleans_are_accepted_as_parameters() -> None:

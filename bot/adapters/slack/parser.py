@@ -1,7 +1,7 @@
 """Parses the text after `/netdiag` or after a mention of the bot, as typed on a phone.
 
-Text in a command's exact syntax is that command. A paraphrase of a command that changes state is offered as the exact
-command (`AmbiguousCommand`), or opens a form. Both must account for every word: see `grammar`.
+Text in a command's exact syntax is that command. A paraphrase of a command that changes state opens a form
+(`UnconfirmedChange`) or is offered as a button (`AmbiguousCommand`), with the other words as its reason: see `grammar`.
 
 Anything else is read as a sentence, which can only lead to a command that reads: the one whose keywords fit best
 collects its arguments, and the words that it does not know are listed in `Command.ignored`.
@@ -16,11 +16,13 @@ from dataclasses import replace
 from functools import partial
 
 from bot.adapters.slack import show_syntax
-from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
+from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.command_spec import CommandSpec, JobKind
 from bot.adapters.slack.command_table import BY_NAME, COMMANDS
-from bot.adapters.slack.grammar.confirmation import require_literal_reason
-from bot.adapters.slack.grammar.rewrite import NearMiss, Rewrite, rewrite_request, strip_opening
+from bot.adapters.slack.grammar.confirmation import UnconfirmedChange, require_literal_reason
+from bot.adapters.slack.grammar.loose_request import NearMiss
+from bot.adapters.slack.grammar.opening import strip_opening
+from bot.adapters.slack.grammar.rewrite import Rewrite, rewrite_request
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.phrasing.collectors import find_target
 from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS, find_help_topic
@@ -86,7 +88,7 @@ def parse_command(
         plain_text = _BOT_NAME.sub("", plain_text)
     if not plain_text:
         return Command(CommandWord.FORM)
-    plain_text = _remove_secrets(plain_text)
+    plain_text = _remove_secrets(plain_text, names)
     plain_text = show_syntax.translate_shell_command(plain_text, names) or plain_text
     spec, arguments = _split_command(plain_text, names)
     request, _ = split_reason(plain_text)
@@ -94,6 +96,8 @@ def parse_command(
         raise RequestError(f"{sanitize_text(struck[0], 60)} is struck through: use only the words that you mean")
     word_count = len(request.split())
     if word_count > MAX_WORDS and not (spec and spec.kind is JobKind.CONTROL):
+        if isinstance(rewrite := rewrite_request(plain_text, names), Rewrite):
+            return _offer_rewrite(rewrite, names)
         raise RequestError(f"the command is too long ({word_count} words, the limit is {MAX_WORDS})")
     if spec is None or _is_symptom(spec, plain_text, names):
         return _parse_prose(plain_text, names)
@@ -101,6 +105,8 @@ def parse_command(
         return _parse_show(plain_text, arguments, names)
     try:
         command = _parse_arguments(spec, arguments, names)
+    except UnconfirmedChange:
+        raise
     except RequestError as error:
         if word_count > MAX_WORDS:
             raise
@@ -109,12 +115,13 @@ def parse_command(
     return command
 
 
-def _remove_secrets(text: str) -> str:
+def _remove_secrets(text: str, names: TypedNames) -> str:
     """Commands are stored. Hiding a secret would change a request, so that is refused; in a reason it is harmless."""
     request, _ = split_reason(text)
     is_reason_only = request.lower().partition(" ")[0] in ("halt", "pause")  # their reason needs no "because"
-    if not is_reason_only:
-        refuse_url_secrets(request)
+    if not is_reason_only and "://" in request:
+        rewrite = rewrite_request(text, names)
+        refuse_url_secrets(split_reason(rewrite.text)[0] if isinstance(rewrite, Rewrite) else request)
     return hide_credentials(text)
 
 
@@ -188,6 +195,8 @@ def _parse_polite_command(spec: CommandSpec, arguments: str, names: TypedNames, 
     """Offer the exact command that follows "please", or whose name has a typo."""
     try:
         _parse_arguments(spec, arguments, names)
+    except AmbiguousCommand:
+        raise
     except RequestError:
         raise _explain_refusal(spec, near_miss) from None
     return _offer_rewrite(Rewrite(f"{spec.name} {arguments}"), names)
@@ -196,20 +205,22 @@ def _parse_polite_command(spec: CommandSpec, arguments: str, names: TypedNames, 
 def _parse_prose_instead(text: str, names: TypedNames, spec: CommandSpec, error: RequestError) -> Command:
     """Read text that starts like a command in other ways. If that finds nothing better, the syntax error stands."""
     rewrite = rewrite_request(text, names)
-    if isinstance(rewrite, Rewrite):
-        explains_default = rewrite.has_defaults and not isinstance(error, AmbiguousCommand) and spec.is_strict
-        return _offer_rewrite(rewrite, names, f"{error}. " if explains_default else "")
+    if isinstance(rewrite, Rewrite) and (spec.word is not CommandWord.HALT or rewrite.text.startswith("halt ")):
+        differs = rewrite.has_defaults or rewrite.ignored
+        explains_error = differs and not isinstance(error, AmbiguousCommand) and spec.is_strict
+        return _offer_rewrite(rewrite, names, f"{error}. " if explains_error else "")
+    near_miss = rewrite if isinstance(rewrite, NearMiss) else None
     if spec.is_strict or spec.word is CommandWord.AUDIT:
         with suppress(RequestError):
             if topic := find_help_topic(read_sentence(split_reason(text)[0], names, _CHANGE_VERBS)):
                 return Command(CommandWord.HELP, topic)
-        if rewrite and spec.name in (rewrite.name, "set") and isinstance(error.__cause__, UnexpectedWord):
-            raise _explain_refusal(spec, rewrite) from None
+        if near_miss and spec.name in (near_miss.name, "set") and isinstance(error.__cause__, UnexpectedWord):
+            raise _explain_refusal(spec, near_miss) from None
         if spec.overview and not isinstance(error, AmbiguousCommand):
             raise AmbiguousCommand(str(error), (), [spec.overview]) from None
         raise error
     try:
-        command = _parse_sentence(text, names, rewrite)
+        command = _parse_sentence(text, names, near_miss)
     except AmbiguousCommand as sentence_error:
         if isinstance(error, AmbiguousCommand) and error.suggestions and not sentence_error.suggestions:
             raise error from None
@@ -228,9 +239,14 @@ def _offer_rewrite(rewrite: Rewrite, names: TypedNames, problem: str = "") -> Co
     name, _, arguments = rewrite.text.partition(" ")
     command = _parse_arguments(BY_NAME[name], arguments, names)
     require_literal_reason(command)
-    opens_form = command.word is CommandWord.PROPOSE and not is_complete_change_request(command)
-    if (opens_form or command.word is CommandWord.UNDO) and not rewrite.joins_hosts:
+    if command.word is CommandWord.PROPOSE:
+        if command.rest:
+            raise UnconfirmedChange(command)
         return command
+    if command.word is CommandWord.UNDO:
+        return command
+    if rewrite.ignored:
+        problem += f"This takes no reason, so “{sanitize_text(rewrite.ignored, 300)}” is not recorded. "
     message = f"{problem}Did you mean this? {sanitize_text(rewrite.text, 500)}"
     raise AmbiguousCommand(message, (rewrite.text,), [rewrite.text])
 

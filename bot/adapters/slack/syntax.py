@@ -5,15 +5,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.grammar.change_syntax import parse_rollback, parse_typed_change
-from bot.adapters.slack.grammar.reason import check_reason
+from bot.adapters.slack.grammar.change_syntax import parse_rollback, parse_typed_change, split_at_because
+from bot.adapters.slack.grammar.confirmation import UnconfirmedChange
+from bot.adapters.slack.grammar.reason import check_reason, is_plain_reason
 from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS
 from bot.adapters.slack.phrasing.sentence import split_reason
 from bot.adapters.slack.phrasing.vocabulary import PLACEHOLDERS
 from bot.adapters.slack.typed_audit import read_audit_filters
 from bot.adapters.slack.typed_changes import find_sysctl_key
 from bot.adapters.slack.typed_names import TypedNames, UsageError, clean_word
-from bot.adapters.slack.typed_text import split_words
+from bot.adapters.slack.typed_text import split_words, unquote_reason
+from bot.core.change.change_request import MAX_REASON_LENGTH
 from bot.core.errors import RequestError
 from bot.core.hosts.url import refuse_url_secrets
 from bot.core.path.question import CAPTURE, parse_question
@@ -163,7 +165,13 @@ class ChangeSyntax:
     def __call__(self, word: CommandWord, text: str, names: TypedNames) -> Command:
         request = parse_typed_change(self.action, text, names)
         actions = (request.action,) if request.action else ()
-        return Command(word, request.target, actions, dict(request.params), request.reason)
+        command = Command(word, request.target, actions, dict(request.params), request.reason)
+        _, typed_reason = split_at_because(text)
+        is_plain = is_plain_reason(typed_reason, names, request.target) and len(request.reason) <= MAX_REASON_LENGTH
+        lacks_service = "real_server" in command.params and "service" not in command.params
+        if not is_plain or (lacks_service and command.rest and self.action):
+            raise UnconfirmedChange(command)
+        return command
 
 
 def parse_rollback_command(word: CommandWord, text: str, names: TypedNames) -> Command:
@@ -172,7 +180,7 @@ def parse_rollback_command(word: CommandWord, text: str, names: TypedNames) -> C
     check_reason(reason, names, target)
     if reason and not target:
         raise UsageError("a rollback needs a target, and takes no reason")
-    return Command(word, target, params=filters, ignored=(reason,) if reason else ())
+    return Command(word, target, params=filters, ignored=(unquote_reason(reason),) if reason else ())
 
 
 def parse_path(_word: CommandWord, text: str, names: TypedNames) -> Command:

@@ -57,6 +57,7 @@ def propose(
 
     Examples:
       netdiag propose node-3 sysctl.set net.ipv4.tcp_fin_timeout=30 --reason INC-4711
+      netdiag propose node-3 sysctl.set net.ipv4.tcp_rmem=4096 131072 6291456 --reason INC-4711
       netdiag propose lb-1 ipvs.timeouts tcpfin=30 --reason "closed connections are filling the table"
       netdiag propose lb-1 ipvs.prune service=10.96.0.10:6379 real_server=10.244.1.7:80 --reason "the pod is gone"
       netdiag propose node-3 service.restart unit=nginx --reason "socket leak"
@@ -81,9 +82,14 @@ def propose(
 
 
 def parse_words(words: list[str]) -> dict[str, str]:
-    """Parse `NAME=VALUE` words. Raises RequestError."""
+    """Parse `NAME=VALUE` words. The numbers of a sysctl need no quotes. Raises RequestError."""
     params: dict[str, str] = {}
+    name = ""
     for word in words:
+        is_sysctl_value = "." in name or (name == "value" and "key" in params)
+        if is_sysctl_value and word.isdecimal():
+            params[name] += f" {word}"
+            continue
         name, equals, value = word.partition("=")
         if not equals or not name:
             raise RequestError(f'"{word}" is not a parameter: use NAME=VALUE, see `netdiag actions show ACTION`')

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
 from bot.adapters.slack.command_table import find_spec
+from bot.adapters.slack.grammar.confirmation import UnconfirmedChange
 from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
 from bot.core.errors import RequestError
@@ -35,6 +36,8 @@ def describe_outcome(request: str, hosts: Sequence[str] = HOSTS) -> str:
     thread = THREAD if request.startswith(IN_THREAD) else None
     try:
         command = parse_command(request.removeprefix(IN_THREAD), PLAYBOOKS, (*GROUPS, *hosts), thread, hosts)
+    except UnconfirmedChange as error:
+        return f"form: {error.suggestions[0]}"
     except RequestError as error:
         if isinstance(error, AmbiguousCommand) and error.suggestions:
             return f"button: {error.suggestions[0]}"

@@ -88,6 +88,39 @@ async def test_incomplete_request_in_a_mention_offers_the_form(bot: Bot) -> None
     assert '"initial_value": "nginx"' in json.dumps(list(bot.slack.views("alice")[-1].blocks))
 
 
+LOOSE_REQUEST = "checkout is timing out (INC-4711), raise somaxconn to 4096 on node-3"
+
+
+async def submit_loaded_form(bot: Bot) -> None:
+    await bot.slack.wait_until(lambda: any("somaxconn: 128" in str(view.blocks) for view in bot.slack.views("alice")))
+    assert not bot.operations.change_requests
+    assert (await bot.slack.submit_view("alice", {})).ok
+    assert "“checkout is timing out (INC-4711)”" in message_text(await bot.card("cw1"))
+    assert bot.operations.change_requests[-1].params == {"key": "net.core.somaxconn", "value": "4096"}
+
+
+async def test_a_loose_command_opens_a_form_that_only_needs_to_be_submitted(bot: Bot) -> None:
+    await bot.slack.command("alice", "#netops", f"/netdiag {LOOSE_REQUEST}")
+    await submit_loaded_form(bot)
+    assert any(form.OPEN_CHANGE_FORM in actions(message) for message in bot.slack.ephemerals("alice"))
+
+
+async def test_a_loose_mention_offers_the_same_form_on_a_button(bot: Bot) -> None:
+    await bot.slack.post_as("alice", "#netops", f"@netdiag {LOOSE_REQUEST}")
+    [root] = bot.slack.messages("#netops")
+    await bot.slack.wait_until(lambda: bot.slack.thread("#netops", root.ts))
+    await bot.slack.click("alice", "#netops", bot.slack.thread("#netops", root.ts)[-1].ts, form.OPEN_CHANGE_FORM)
+    await submit_loaded_form(bot)
+
+
+async def test_a_reason_that_is_too_long_is_shortened_in_the_form(bot: Bot) -> None:
+    reason = "the queue is full " * 20
+    await bot.slack.command("alice", "#netops", f"/netdiag set node-3 somaxconn=4096 because {reason}")
+    await bot.slack.wait_until(lambda: any("somaxconn: 128" in str(view.blocks) for view in bot.slack.views("alice")))
+    assert reason.strip() in str(bot.slack.views("alice")[-1].blocks)
+    assert "300 characters" in (await bot.slack.submit_view("alice", {})).errors[form.REASON]
+
+
 def test_the_form_keeps_the_arguments_of_a_script() -> None:
     arguments = {"jail": "sshd", "address": "fd00::1"}
     command = Command(CommandWord.PROPOSE, "node-1", ("script.run",), {"script": "unban", **arguments}, "x")
@@ -143,6 +176,12 @@ def test_the_form_submits_every_typed_value(
 def test_a_partial_request_leaves_only_the_targets_that_agree_with_it() -> None:
     menu = build_form("ipvs.prune", {"real_server": "10.0.1.8"}, REAL_SERVERS)[form.TARGET]
     assert (len(menu["options"]), "initial_option" in menu) == (2, False)
+
+
+@pytest.mark.parametrize("service", ["tcp/10.96.0.10:80", "10.96.0.10:80/TCP", "TCP 10.96.0.10:80"])
+def test_any_spelling_of_a_service_selects_it_in_the_menu(service: str) -> None:
+    menu = build_form("ipvs.prune", {"service": service, "real_server": "10.0.1.8"}, REAL_SERVERS)[form.TARGET]
+    assert menu["initial_option"]["value"] == "service=10.96.0.10:80/tcp real_server=10.0.1.8:80"
 
 
 def test_the_prune_form_marks_the_dead_real_server() -> None:

@@ -252,14 +252,14 @@ AMBIGUOUS_COMMANDS: dict[str, tuple[str, ...]] = {
     "hatl bad rollout": ("halt bad rollout",),
     "halp bad rollout": ("status",),
     "stop bad rollout": ("status",),
-    "please halt it's bad": ("halt it's bad",),
+    "please halt it's bad": ("halt because it's bad",),
     "can you resume": ("resume",),
     "resme": ("resume",),
     "silnce node-3 for 2h because x": ("silence node-3 for 2h because x",),
     "swep nightly now": ("sweep nightly now",),
     "reboot node-3": ("node-3",),
     "please drain node-3": ("node-3",),
-    "please restart nginx on node-3 because x": ("restart node-3 unit=nginx because x",),
+    "please restart nginx on node-3 because x": ("propose node-3 service.restart unit=nginx because x",),
 }
 """The parser never guesses a host that does not exist, or a command that changes something."""
 
@@ -395,7 +395,8 @@ def test_run_command_round_trips_through_format_and_parse(
 
 
 ADVICE = re.compile(
-    r"did you mean|\b(write|use|give|shorten|close or remove|name a host|list them|needs|use set)\b", re.IGNORECASE
+    r"did you mean|\b(write|use|review|give|shorten|close or remove|name a host|list them|needs|use set)\b",
+    re.IGNORECASE,
 )
 ARBITRARY_INPUT = st.lists(
     st.sampled_from(

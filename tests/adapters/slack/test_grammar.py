@@ -2,12 +2,14 @@
 
 import random
 import re
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.command_table import BY_NAME, COMMANDS, find_spec
+from bot.adapters.slack.grammar.confirmation import UnconfirmedChange
 from bot.adapters.slack.grammar.paraphrases import PARAPHRASES
 from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.phrasing import vocabulary
@@ -51,7 +53,7 @@ def test_a_near_miss_neither_makes_nor_offers_a_change(text: str) -> None:
 
 @pytest.mark.parametrize(
     "reason",
-    ["maintenance over Easter", "just the conntrack noise", "conntrack-only", 'the "new" rack', "nur morgen"],
+    ["maintenance over Easter", "mostly the conntrack noise", "conntrack-only", 'the "new" rack', "nur morgen"],
 )
 @pytest.mark.parametrize(
     ("text", "effect"),
@@ -70,6 +72,49 @@ def test_free_text_takes_effect_only_after_one_confirmation(text: str, effect: s
     assert unquote_reason(parse(button).rest.partition(" because ")[2]) == reason
 
 
+LOOSE_CHANGES = {
+    "raise somaxconn to 8192 on web-1": "propose web-1 sysctl.set net.core.somaxconn=8192",
+    "set web-1 tcp_rmem=4096 131072 6291456": 'propose web-1 sysctl.set "net.ipv4.tcp_rmem=4096 131072 6291456"',
+    "please restart nginx on web-1": "propose web-1 service.restart unit=nginx",
+    "prune lb-1 10.0.0.1:80 10.0.1.7:80": "propose lb-1 ipvs.prune service=10.0.0.1:80 real_server=10.0.1.7:80",
+    "lower the ipvs udp timeout on lb-1 to 60": "propose lb-1 ipvs.timeouts udp=60",
+    "script web-1 unban address=203.0.113.9": "propose web-1 script.run script=unban address=203.0.113.9",
+}
+REASONS = (
+    "checkout was slow",
+    "clients can't connect (INC-4711)",
+    "db-1 reports errors, 200 per second",
+    "all workers are stuck",
+    "200 drops/s since 14:05",
+    "p99 is 3s; it isn't recovering",
+    'the users\' carts are "empty"',
+    "der Checkout hängt",
+)
+
+
+@pytest.mark.parametrize("layout", ["{change}, {reason}", "{change} - {reason}", "{reason}. {change}"])
+@pytest.mark.parametrize("change", LOOSE_CHANGES)
+def test_any_reason_leads_to_the_same_form_and_stays_as_typed(change: str, layout: str) -> None:
+    for reason in REASONS:
+        with pytest.raises(UnconfirmedChange) as unconfirmed:
+            parse(layout.format(change=change, reason=reason))
+        assert unconfirmed.value.command == replace(parse(LOOSE_CHANGES[change]), rest=reason)
+
+
+def test_a_command_without_a_reason_says_that_it_does_not_record_one() -> None:
+    with pytest.raises(AmbiguousCommand, match="“the incident is over” is not recorded"):
+        parse("resume changes, the incident is over")
+
+
+def test_a_secret_is_hidden_in_a_loose_reason_and_refused_in_a_value() -> None:
+    with pytest.raises(UnconfirmedChange) as unconfirmed:
+        parse("restart nginx on web-1, see https://bob:hunter2@example.com/graph")
+    assert "hunter2" not in str(unconfirmed.value)
+    with pytest.raises(RequestError) as refusal:
+        parse("run the fetch script on web-1 with url=https://bob:hunter2@example.com/, it is stale")
+    assert not isinstance(refusal.value, AmbiguousCommand)
+
+
 @pytest.mark.parametrize("reason", ["INC-1", "db-1", "2h", "deploy, except web-2?", '"a" because "b"', "a=1"])
 def test_any_reason_survives_the_text_of_its_command(reason: str) -> None:
     restart = Command(CommandWord.PROPOSE, "web-1", ("service.restart",), {"unit": "nginx"}, reason)
@@ -83,7 +128,10 @@ def test_any_reason_survives_the_text_of_its_command(reason: str) -> None:
         ("set somaxconn=1 on web-1 in web because x", "a request has one target"),
         ("set web-1 ~db-1~ somaxconn=1 because x", "~db-1~ is struck through"),
         ("restart nginx on web-1 tomorrow", 'unexpected "tomorrow"'),
-        ("restart nginx on web because x, except web-2", '"except web-2" may be part of the request'),
+        (
+            "restart nginx on web because x, except web-2",
+            '"except web-2" seems to question, cancel or limit the request',
+        ),
         ("timeouts lb-1 600 because x", "timeouts HOST [TCP TCPFIN UDP]"),
         ("set ipvs timeouts on lb-1 to 900 30", "timeouts HOST [TCP TCPFIN UDP]"),
         ("prune lb-1 10.0.1.7:80", 'or "lb-1 real_server=10.0.1.7:80"'),
@@ -191,5 +239,5 @@ def test_an_inserted_word_never_widens_a_change_and_is_never_dropped(text: str) 
             assert (command.word, command.playbooks) == (original.word, original.playbooks), new_text
             if not is_typed_in_thread_as_target(text, word, command):
                 assert list_hosts(command) <= list_hosts(original), new_text
-            is_syntax = command == original and word in ("because", "on", "to", "for", "sysctl", "netdiag")
+            is_syntax = command == original and word in ("and", "because", "on", "to", "for", "sysctl", "netdiag")
             assert is_syntax or word in " ".join([command.to_text(), *command.ignored]), new_text

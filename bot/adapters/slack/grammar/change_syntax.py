@@ -3,9 +3,10 @@
 import re
 from collections.abc import Mapping, Sequence
 
-from bot.adapters.slack.grammar.phrase import PARAMETER, Phrase, PhraseMatcher, Values, single_values
+from bot.adapters.slack.grammar.phrase import PARAMETER, Phrase, PhraseMatcher, Values, list_distinct, single_values
 from bot.adapters.slack.grammar.reason import check_reason
-from bot.adapters.slack.grammar.slots import find_typed_target, is_prose, split_request
+from bot.adapters.slack.grammar.slots import find_typed_target, is_prose
+from bot.adapters.slack.grammar.words import split_request
 from bot.adapters.slack.typed_changes import TypedChange, find_sysctl_key
 from bot.adapters.slack.typed_names import TypedNames, UnexpectedWord, UsageError, quote_word
 from bot.adapters.slack.typed_text import unquote_reason
@@ -17,11 +18,11 @@ _ANYWHERE = ("on <target>", "<target:hosts>", "<param>")
 SYNTAX: Mapping[str, Sequence[Phrase]] = {
     "sysctl.set": (Phrase("sysctl? <target>?", (*_ANYWHERE, "<key> to? <value:numbers>")),),
     "ipvs.prune": (
-        Phrase("<target> <service:endpoint> <real_server:endpoint>", ("<param>",)),
-        Phrase("<target>? <real_server:endpoint> from <service:endpoint>", _ANYWHERE),
-        Phrase("<service:endpoint> <real_server:endpoint>", ("<param>",)),
+        Phrase("<target> <service> <real_server:endpoint>", ("<param>",)),
+        Phrase("<target>? <real_server:endpoint> from <service>", _ANYWHERE),
+        Phrase("<service> <real_server:endpoint>", ("<param>",)),
         Phrase("<real_server:endpoint> on|from <target>", ("<param>",)),
-        Phrase("<target>?", ("on <target>", "<param>", "<service:endpoint>", "<real_server:endpoint>")),
+        Phrase("<target>?", ("on <target>", "<param>", "<service>", "<real_server:endpoint>")),
     ),
     "ipvs.timeouts": (Phrase("<target>?", (*_ANYWHERE, "<tcp:seconds> <tcpfin:seconds> <udp:seconds>")),),
     "service.restart": (
@@ -38,14 +39,18 @@ _ROLLBACK = (
 )
 
 
+def split_at_because(text: str) -> tuple[str, str]:
+    request, *reason = _BECAUSE.split(text, maxsplit=1)
+    return request, "".join(reason).strip()
+
+
 def parse_typed_change(action: str, text: str, names: TypedNames) -> TypedChange:
     """Parse the text after the command. Without `action`, the text names it. Raises RequestError."""
-    request, *reason_parts = _BECAUSE.split(text, maxsplit=1)
+    request, typed_reason = split_at_because(text)
     reading = _read(SYNTAX[action], request, names)
     values = single_values(reading)
     params = list_parameters(reading, is_sysctl=values.get("action", action) == "sysctl.set")
     target = values.get("target") or names.thread.host
-    typed_reason = "".join(reason_parts).strip()
     check_reason(typed_reason, names, target)
     reason = " ".join(unquote_reason(typed_reason).split())
     return TypedChange(target, action or values.get("action") or params.pop("action", ""), (*params.items(),), reason)
@@ -77,12 +82,12 @@ def _read(phrases: Sequence[Phrase], text: str, names: TypedNames) -> Values:
     matcher = PhraseMatcher(words, names)
     words_read = 0
     for phrase in phrases:
-        match = matcher.match(phrase)
-        if readings := _prefer_targets(match.readings):
+        whole_readings = [reading for reading in matcher.match(phrase) if reading.end == len(words)]
+        if readings := _prefer_targets(list_distinct(whole_readings)):
             if len(readings) > 1:
                 raise UsageError(f"this could mean {' or '.join(map(_describe, readings[:2]))}")
             return readings[0]
-        words_read = max(words_read, match.words_read)
+        words_read = max(words_read, matcher.words_read)
     raise explain_unexpected(words, words_read, names)
 
 

@@ -3,8 +3,14 @@
 import re
 
 from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.grammar.reason import check_reason, find_doubtful_word, find_limiting_word, find_second_clause
-from bot.adapters.slack.grammar.slots import TICKET, find_typed_target, is_prose
+from bot.adapters.slack.grammar.reason import (
+    check_reason,
+    continues_request,
+    find_objection,
+    has_limiting_word,
+    is_plain_reason,
+)
+from bot.adapters.slack.grammar.slots import CHANGE_ID, TICKET, find_typed_target, is_prose
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.typed_names import AmbiguousCommand, TypedNames, UsageError, clean_word
 from bot.adapters.slack.typed_text import quote_reason, unquote_reason
@@ -25,6 +31,8 @@ _OTHER_OBJECTS = frozenset(
     f"{vocabulary.SWEEPS}|{vocabulary.ALERTS}|diagnosis|help|history|please|request|status|watch".split("|")
 )
 """After "halt", these words name something else to stop, or ask about the kill switch."""
+MAX_OBJECT_WORDS = 3
+"""Up to this many words after "halt" can name what to stop, as in "halt the nightly sweep"."""
 
 
 def _unexpected(word: str) -> UsageError:
@@ -42,7 +50,7 @@ def parse_halt(word: CommandWord, text: str, names: TypedNames) -> Command:
     if not because and not is_quoted:
         _check_bare_halt_reason(reason, names)
     # An emergency leaves no time to retype, so this is never refused.
-    if find_second_clause(reason) or find_limiting_word(reason):
+    if find_objection(reason, names) or has_limiting_word(reason):
         raise _offer_halt(reason)
     return command
 
@@ -54,25 +62,30 @@ def _offer_halt(reason: str) -> AmbiguousCommand:
 
 
 def _check_bare_halt_reason(reason: str, names: TypedNames) -> None:
-    """Accept a reason that reports a problem, offer one that netdiag knows nothing about, and refuse the rest."""
+    """Accept text that only reports a problem, refuse text that asks for something else, and offer the rest."""
     words = [clean_word(word).strip("*_").lower() for word in reason.split()]
+    reports_problem = bool(_PROBLEMS.intersection(words) or _REFERENCE.search(reason))
+    names_hosts = any(find_typed_target(word.removesuffix("'s"), names) or CHANGE_ID.fullmatch(word) for word in words)
+    is_object = len(words) <= MAX_OBJECT_WORDS and not reports_problem and (names_hosts or _is_other_object(words[-1]))
+    is_about_halt = words[0] in vocabulary.NEGATIONS | vocabulary.QUESTION_WORDS and not reports_problem
+    if is_object or is_about_halt or words[0].endswith("?") or find_objection(reason, names):
+        raise AmbiguousCommand(
+            f'Nothing was halted, because "{sanitize_text(reason, 60)}" may not be meant as a reason. '
+            "To stop all changes on every host, use halt because REASON.",
+            ("halt because REASON",),
+            ["status"],
+        )
     starts_statement = words[0] in ("it's", "we", "i") or words[1:2] in (["is"], ["are"])
     continues_verb = not starts_statement and (
         words[0] in vocabulary.FUNCTION_WORDS or _INFLECTED_WORD.fullmatch(words[0])
     )
-    other_objects = (word for word in words if {word, word.removesuffix("s")} & _OTHER_OBJECTS)
-    doubtful_word = find_doubtful_word(reason, names) or next(other_objects, words[0] if continues_verb else "")
-    if not doubtful_word and (_PROBLEMS.intersection(words) or _REFERENCE.search(reason)):
-        return
-    doubtful_word = doubtful_word or next((word for word in words if names.is_keyword(word) or len(words) == 1), "")
-    if not doubtful_word:
+    is_qualified = not vocabulary.QUALIFIERS.isdisjoint(words) or any(map(_is_other_object, words))
+    if not reports_problem or names_hosts or continues_verb or is_qualified or not is_plain_reason(reason, names):
         raise _offer_halt(reason)
-    raise AmbiguousCommand(
-        f'Nothing was halted, because "{sanitize_text(doubtful_word, 60)}" may not be meant as a reason. '
-        "To stop all changes on every host, use halt because REASON.",
-        ("halt because REASON",),
-        ["status"],
-    )
+
+
+def _is_other_object(word: str) -> bool:
+    return not _OTHER_OBJECTS.isdisjoint({word.lstrip("-"), word.removesuffix("s")})
 
 
 def parse_resume(word: CommandWord, text: str, _names: TypedNames) -> Command:
@@ -123,7 +136,7 @@ def _check_selection(request: silence.SilenceRequest, names: TypedNames) -> None
     for word in request.findings.split('"')[0].split():
         if is_prose(word) or word.endswith("?") or word in names.hosts:
             raise _unexpected(word)
-    check_reason(request.reason, names, request.hosts)
+    check_reason(request.reason, names)  # even on one host, it covers several findings
 
 
 def parse_sweep(word: CommandWord, text: str, names: TypedNames) -> Command:
@@ -145,8 +158,8 @@ def parse_sweep(word: CommandWord, text: str, names: TypedNames) -> Command:
     if not reason:
         raise UsageError("a pause needs a reason")
     has_because = rest.split()[-len(reason.split()) - 1] == "because"
-    if not has_because and (doubtful_word := find_doubtful_word(reason, names)):
-        raise UsageError(f'"{sanitize_text(doubtful_word, 60)}" may not be meant as a reason: put "because" before it')
+    if not has_because and continues_request(reason, names):
+        raise UsageError(f'"{sanitize_text(reason, 60)}" may not be meant as a reason: put "because" before it')
     check_reason(reason, names)
     return Command(word, name, rest=" ".join((verb, *rest.split())))
 

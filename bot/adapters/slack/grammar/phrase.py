@@ -1,4 +1,4 @@
-"""Matches a whole request against a phrase.
+"""Matches the words of a request against a phrase.
 
 A pattern is a sequence of terms:
 
@@ -6,20 +6,23 @@ A pattern is a sequence of terms:
 - `<key>` is a value, and `<via:address>` is a value whose name differs from its type. `slots` defines the types.
 - `value=1` sets a value without reading a word.
 - A term that ends with `?` is optional.
+- `…` is a place for an aside, which is skipped: "raise [the value of] somaxconn". So is the place before each part.
 """
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from types import MappingProxyType
 
 from bot.adapters.slack.grammar.slots import SLOTS
 from bot.adapters.slack.typed_names import TypedNames
 
 PARAMETER = "param"
 """The name of a `NAME=VALUE` word. It is the only value that a request may have more than once."""
+MAX_TERM_WORDS = 6
+MAX_ASIDES = 2
 
 Values = tuple[tuple[str, str], ...]
-_State = tuple[int, Values]
-"""The number of words that have been read, and their values."""
 _Choice = tuple[int, str, str]
 """One way to read a term: the number of words, and the name and value that they give, if any."""
 
@@ -33,44 +36,79 @@ class Phrase:
 
 
 @dataclass(frozen=True, slots=True)
-class Match:
-    """The distinct readings that use every word, and the most words that any attempt has read."""
+class Reading:
+    """The values of the words before the position `end`. The words of `asides` were skipped."""
 
-    readings: Sequence[Values]
-    words_read: int
+    end: int
+    values: Values = ()
+    asides: tuple[range, ...] = ()
 
 
 class PhraseMatcher:
-    """Matches phrases against one request. It reads each term once per position, because a glob scans the inventory."""
+    """Matches phrases against one request. It reads each term once per position, because a glob scans the inventory.
 
-    def __init__(self, words: Sequence[str], names: TypedNames) -> None:
+    `asides` has, by their first position, the runs of words that may interrupt a phrase.
+    """
+
+    def __init__(
+        self, words: Sequence[str], names: TypedNames, asides: Mapping[int, Sequence[range]] = MappingProxyType({})
+    ) -> None:
         self._words = words
+        self._vocabulary = {part for word in map(str.lower, words) for part in (word, word.partition("-")[0])} - {""}
         self._names = names
-        self._words_read = 0
+        self._asides = asides
         self._choices: dict[tuple[str, int], Sequence[_Choice]] = {}
+        self.words_read = 0
+        """The furthest position that the last match reached without skipping a word."""
 
-    def match(self, phrase: Phrase) -> Match:
-        self._words_read = 0
-        states = list(dict.fromkeys(self._match_terms(phrase.start.split(), 0, ())))
-        for state in states:  # the list grows while it is read
-            for part in phrase.parts:
-                states += [new for new in dict.fromkeys(self._match_terms(part.split(), *state)) if new not in states]
-        readings = {frozenset(values): values for position, values in states if position == len(self._words)}
-        return Match(list(readings.values()), self._words_read)
+    def has_keywords(self, phrase: Phrase) -> bool:
+        """Whether the request has a word for each keyword that the phrase requires. This is faster than `match`."""
+        keywords = (term for term in phrase.start.split() if not re.search(r"[<=?…]", term))
+        return all(not self._vocabulary.isdisjoint(re.split(r"(?<=\w)-[^|]*\|?|\|", term)) for term in keywords)
 
-    def _match_terms(self, terms: Sequence[str], position: int, values: Values) -> Iterator[_State]:
-        self._words_read = max(self._words_read, position)
+    def match(self, phrase: Phrase, start: int = 0) -> list[Reading]:
+        """Every way to read the phrase from the position `start`, whether or not it reaches the last word."""
+        self.words_read = start
+        readings = list(dict.fromkeys(self._match_terms(phrase.start.split(), Reading(start))))
+        seen = set(readings)
+        for reading in readings:  # the list grows while it is read
+            for new_reading in self._add_part(phrase.parts, reading):
+                if new_reading not in seen:
+                    seen.add(new_reading)
+                    readings.append(new_reading)
+        return readings
+
+    def _add_part(self, parts: Sequence[str], reading: Reading) -> Iterator[Reading]:
+        for terms in map(str.split, parts):
+            yield from self._match_terms(terms, reading)
+            for resumed in self._skip_aside(reading):
+                # A lone name or number after other words may be theirs, as in "restart nginx to unblock web-2".
+                new_readings = self._match_terms(terms, resumed)
+                yield from (new for new in new_readings if new.values != reading.values and new.end > resumed.end + 1)
+
+    def _skip_aside(self, reading: Reading) -> Iterator[Reading]:
+        if len(reading.asides) < MAX_ASIDES:
+            for aside in self._asides.get(reading.end, ()):
+                yield Reading(aside.stop, reading.values, (*reading.asides, aside))
+
+    def _match_terms(self, terms: Sequence[str], reading: Reading) -> Iterator[Reading]:
+        position = reading.end
+        if not reading.asides:
+            self.words_read = max(self.words_read, position)
         if not terms:
-            yield position, values
+            yield reading
             return
         term = terms[0]
+        if term == "…":
+            for next_reading in (reading, *self._skip_aside(reading)):
+                yield from self._match_terms(terms[1:], next_reading)
+            return
         if (term, position) not in self._choices:
-            self._choices[term, position] = list(self._read_term(term, self._words[position:]))
+            self._choices[term, position] = list(self._read_term(term, self._words[position:][:MAX_TERM_WORDS]))
         for count, name, value in self._choices[term, position]:
-            if not name:
-                yield from self._match_terms(terms[1:], position + count, values)
-            elif name not in single_values(values):
-                yield from self._match_terms(terms[1:], position + count, (*values, (name, value)))
+            if not name or name not in single_values(reading.values):
+                values = (*reading.values, (name, value)) if name else reading.values
+                yield from self._match_terms(terms[1:], Reading(position + count, values, reading.asides))
 
     def _read_term(self, term: str, words: Sequence[str]) -> Iterator[_Choice]:
         prefixes = {"-".join(words[:count]).lower(): count for count in range(1, len(words) + 1)}
@@ -87,5 +125,10 @@ class PhraseMatcher:
             yield 0, "", ""
 
 
-def single_values(reading: Values) -> Mapping[str, str]:
-    return {name: value for name, value in reading if name != PARAMETER}
+def single_values(values: Values) -> Mapping[str, str]:
+    return {name: value for name, value in values if name != PARAMETER}
+
+
+def list_distinct(readings: Sequence[Reading]) -> list[Values]:
+    """The values of the readings, without those that differ only in their order."""
+    return list({frozenset(reading.values): reading.values for reading in readings}.values())

@@ -1,4 +1,4 @@
-"""Splits a request into words, and defines the types of value that a phrase can contain."""
+"""Defines the types of value that a phrase can contain."""
 
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -7,55 +7,27 @@ from fnmatch import fnmatchcase
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.typed_changes import find_sysctl_key
 from bot.adapters.slack.typed_names import TypedNames, clean_word, looks_like_host
-from bot.adapters.slack.typed_text import split_words
+from bot.core.hosts.endpoint import parse_service
 from bot.core.hosts.selector import ALL_HOSTS
 
 Slot = Callable[[Sequence[str], TypedNames], Iterator[tuple[int, str]]]
 """Yields each way to read a value from the first words: their number, and the value as a command spells it."""
 
-TICKET = re.compile(r"(?:[A-Z]{2,}|inc|chg)-?\d+|#\d+")
+TICKET = re.compile(r"(?:[A-Z]{2,}|[Ii]nc|[Cc]hg)-?\d+|#\d+")
 CHANGE_ID = re.compile(r"c(?=.*\d)[0-9a-f]+|c[0-9a-f]{5,}")
 """An ID or its prefix."""
 DURATION = re.compile(rf"(?:\d+(?:\.\d+)?(?:{vocabulary.TIME_UNIT}|ms))+", re.IGNORECASE)
-_UNIT = re.compile(rf"{vocabulary.TIME_UNIT}|ms", re.IGNORECASE)
 _NUMBER = re.compile(r"\d+|\d{1,3}(?:,\d{3})+")
 _IPV4 = r"\d+(?:\.\d+){3}"
 _IPV6 = r"[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*"
-_ENDPOINT = rf"(?:{_IPV4}|\[{_IPV6}\])(?::\d+(?:/\w+)?)?|{_IPV6}"
+_QUANTITY = re.compile(rf"(?:\d+(?:\.\d+)? ?(?:[kmg]i?b?|million)|{DURATION.pattern})", re.IGNORECASE)
+_KEY_PREFIXES = {"tcp_": "net.ipv4.", "nf_conntrack_": "net.netfilter."}
 _INFLECTED_WORD = re.compile(r"[a-z]{3,}(?:ed|ly|ful)")
 _NUMBERED_HOST = re.compile(r"[a-z-]+\d+", re.IGNORECASE)
-_ALL_HOSTS = re.compile(r"(?:all|every)(?: of)?(?: the| our)? (?:host|node|server|machine)s?|the (?:whole )?fleet")
+_ALL_HOSTS = re.compile(
+    r"(?:all|every)(?: of)?(?: the| our)? (?:host|node|server|machine|boxe?)s?|the (?:whole )?fleet"
+)
 MAX_VALUE_WORDS = 4
-
-
-def split_request(text: str, names: TypedNames) -> list[str]:
-    """The words without punctuation. A comma list, and a number with its unit, are one word each.
-
-    A question mark stays, so that no phrase matches a question. Raises RequestError.
-    """
-    words: list[str] = []
-    for word in names.join_numbers(split_words(re.sub(r"\s*=\s*", "=", text))):
-        previous = words[-1] if words else ""
-        unit = _UNIT.fullmatch(clean_word(word)) if re.fullmatch(r"(?:.+=)?[\d.]*\d", previous) else None
-        if unit and "?" not in word:
-            words[-1] += unit[0][: 2 if unit[0].lower() == "ms" else 1]
-        elif word == "," or (previous.endswith(",") and _are_alike(previous, word, names)):
-            words[-1:] = [previous + word]
-        else:
-            words.append(word)
-    return [word for word in map(_strip_punctuation, words) if word]
-
-
-def _are_alike(first: str, second: str, names: TypedNames) -> bool:
-    """Whether two words continue a list. A list of addresses fits no phrase, so it is not read as two arguments."""
-    are_hosts = find_typed_target(first, names) and find_typed_target(second, names)
-    return bool(are_hosts) or all(re.fullmatch(_ENDPOINT, clean_word(word), re.IGNORECASE) for word in (first, second))
-
-
-def _strip_punctuation(word: str) -> str:
-    if "?" in word[len(word.rstrip("?!.,;)`")) :]:
-        return f"{clean_word(word)}?"
-    return word.rstrip(".,;") if "=" in word else clean_word(word).removesuffix(":") or word.strip(".,;:!")
 
 
 def find_typed_target(word: str, names: TypedNames) -> str:
@@ -92,6 +64,11 @@ def _read_hosts(word: str, names: TypedNames) -> str:
     return "" if "=" in word else find_typed_target(word.removesuffix("'s"), names)
 
 
+def _read_host(word: str, names: TypedNames) -> str:
+    name = names.find_name(word.removesuffix("'s"))
+    return name if name in names.hosts else ""
+
+
 def _read_group(word: str, names: TypedNames) -> str:
     target = find_typed_target(word, names)
     return "" if target == ALL_HOSTS else target
@@ -99,7 +76,7 @@ def _read_group(word: str, names: TypedNames) -> str:
 
 def _read_host_list(words: Sequence[str], names: TypedNames) -> Iterator[tuple[int, str]]:
     """Read "web-1 and web-2". Groups do not count: "web and prod" may mean the hosts that are in both."""
-    if len(words) > 2 and words[1].lower() in ("and", "&"):  # noqa: PLR2004 - two names and a conjunction
+    if len(words) > 2 and words[1].lower() in ("and", "&", "+"):  # noqa: PLR2004 - two names and a conjunction
         hosts = [*find_typed_target(words[0], names).split(","), find_typed_target(words[2], names)]
         if all(host in names.hosts for host in hosts):
             yield 3, ",".join(hosts)
@@ -118,6 +95,7 @@ def _read_logged_target(word: str, names: TypedNames) -> str:
 
 def _read_word(word: str, names: TypedNames) -> str:
     """The name of a service, script or the like, in a place where only that name can be."""
+    word = word.removesuffix("'s")
     if word.lower() in vocabulary.DAEMONS:
         return word
     is_host = word in names.hosts or (_NUMBERED_HOST.fullmatch(word) and names.find_close(word)[1])
@@ -130,10 +108,17 @@ def _read_name(word: str, names: TypedNames) -> str:
     return "" if names.is_keyword(word) and word.lower() not in vocabulary.DAEMONS else _read_word(word, names)
 
 
+def _read_script(word: str, names: TypedNames) -> str:
+    """The name after "run", unless it is a playbook or looks like a mistyped one."""
+    return "" if names.find_playbook(word) or names.find_close(word)[1] else _read_name(word, names)
+
+
 def _read_finding(word: str, names: TypedNames) -> str:
     """A finding's ID, or a glob for a topic: the IDs of its findings start with its name."""
     if vocabulary.PLAYBOOKS_BY_TOPIC.get(word.lower()):
         return f"{word.lower()}*"
+    if "*" in word:
+        return "" if find_typed_target(word, names) else word
     return _read_word(word, names) if "-" in word and not names.find_target(word) else ""
 
 
@@ -144,24 +129,69 @@ def _read_key(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[int, s
             yield count, key
 
 
+def _read_loose_key(words: Sequence[str], names: TypedNames) -> Iterator[tuple[int, str]]:
+    """Also a name from `SYSCTL_DESCRIPTIONS`, or one whose prefix shows the rest of its key."""
+    yield from _read_key(words, names)
+    for count in range(1, len(words) + 1):
+        if key := vocabulary.SYSCTL_DESCRIPTIONS.get("-".join(words[:count]).lower()):
+            yield count, key
+    name = words[0].lower()
+    if re.fullmatch(r"\w+", name) and not find_sysctl_key(name):
+        yield from ((1, path + name) for prefix, path in _KEY_PREFIXES.items() if name.startswith(prefix))
+
+
 def _read_subject(words: Sequence[str], names: TypedNames) -> Iterator[tuple[int, str]]:
     """The word by which the title of a change names its setting or service."""
     if keys := list(_read_key(words, names)):
         yield from ((count, key.rpartition(".")[2]) for count, key in keys)
     elif name := _read_name(words[0], names):
         yield 1, name
+    elif is_endpoint(words[0]) and not names.find_target(words[0]):
+        yield 1, words[0]
 
 
-def _read_setting(word: str, _names: TypedNames) -> str:
-    name, _, value = word.partition("=")
-    key = find_sysctl_key(name)
-    return f"{key}={value}" if key and value else ""
+def _read_setting(words: Sequence[str], names: TypedNames) -> Iterator[tuple[int, str]]:
+    name, _, value = words[0].partition("=")
+    if value:
+        count, value = next(_read_quantity([value, *words[1:2]], names), (1, value))
+        if count == 1 or not value.replace(" ", "").isdigit():  # `locate_words` has joined the values of a sysctl
+            yield from ((count, f"{key}={value}") for _, key in _read_loose_key([name], names))
 
 
 def _read_numbers(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[int, str]]:
     for count in range(1, min(MAX_VALUE_WORDS, len(words)) + 1):
         if all(map(_NUMBER.fullmatch, words[:count])):
             yield count, " ".join(words[:count]).replace(",", "")
+
+
+def _read_quantity(words: Sequence[str], names: TypedNames) -> Iterator[tuple[int, str]]:
+    """Numbers, a range, or one number with a unit. "16" alone is not a reading of "16 MB"."""
+    for count in (2, 1):
+        if len(words) >= count and _QUANTITY.fullmatch(" ".join(words[:count])):
+            yield count, "".join(words[:count])
+            return
+    if re.fullmatch(r"\d+-\d+", words[0]):
+        yield 1, words[0].replace("-", " ")
+    yield from _read_numbers(words, names)
+
+
+def is_endpoint(word: str) -> bool:
+    """Whether a word is meant as the address of a service or server. The action decides whether it is valid."""
+    return bool(parse_service(word) or re.fullmatch(rf"(?:{_IPV4}|\[{_IPV6}\]):[\w/]+", word, re.IGNORECASE))
+
+
+def _read_endpoint(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[int, str]]:
+    if is_endpoint(words[0]):
+        yield 1, words[0]
+    if match := re.fullmatch(rf"({_IPV4}|\[{_IPV6}\]) port (\d+)", " ".join(words[:3]), re.IGNORECASE):
+        yield 3, f"{match[1]}:{match[2]}"
+
+
+def _read_service(words: Sequence[str], names: TypedNames) -> Iterator[tuple[int, str]]:
+    """Also two words, as ipvsadm prints them: `TCP 10.0.0.1:80`, `FWM 8`."""
+    yield from _read_endpoint(words, names)
+    if len(words) > 1 and parse_service(" ".join(words[:2])):
+        yield 2, " ".join(words[:2])
 
 
 def _read_duration(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[int, str]]:
@@ -178,24 +208,33 @@ def _read_duration(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[i
 SLOTS: Mapping[str, Slot] = {
     "target": _one_word(find_typed_target),
     "hosts": _one_word(_read_hosts),
+    "host": _one_word(_read_host),
     "group": _one_word(_read_group),
     "host_list": _read_host_list,
     "all_hosts": _read_all_hosts,
     "logged_target": _one_word(_read_logged_target),
     "word": _one_word(_read_word),
     "name": _one_word(_read_name),
+    "not_playbook": _one_word(_read_script),
+    "script": _one_word(lambda word, names: _read_script(word, names) if re.search(r"\w[-_.]\w", word) else ""),
     "sweep": _one_word(lambda word, _names: "" if is_prose(word) else word),
     "finding": _one_word(_read_finding),
     "action": _shaped_like(r"\w+(?:[.-]\w+)+"),
     "param": _shaped_like(r"[^=]+=.*"),
-    "setting": _one_word(_read_setting),
+    "setting": _read_setting,
     "key": _read_key,
+    "loose_key": _read_loose_key,
+    "quantity": _read_quantity,
+    "choice": _shaped_like("bbr|cubic|reno|dctcp|fq|fq_codel|pfifo_fast"),
+    "namespace": _one_word(lambda word, _names: "" if is_prose(word) else word),
     "subject": _read_subject,
     "numbers": _read_numbers,
+    "timeout": _shaped_like(r"(?:tcp|tcpfin|udp)=.+"),
     "number": _shaped_like(r"\d+"),
     "seconds": _shaped_like(rf"\d+|{DURATION.pattern}"),
     "duration": _read_duration,
-    "endpoint": _shaped_like(_ENDPOINT),
+    "endpoint": _read_endpoint,
+    "service": _read_service,
     "address": _shaped_like(rf"{_IPV4}|{_IPV6}"),
     "network": _shaped_like(rf"(?:{_IPV4}|{_IPV6})/\d+"),
     "interface": _shaped_like(vocabulary.INTERFACE),

@@ -21,7 +21,7 @@ from bot.adapters.slack.views.answers import OPEN_CHANGE_FORM, short_answer
 from bot.adapters.slack.views.forms import change_request as form
 from bot.adapters.slack.views.forms.fields import read_field, read_state
 from bot.adapters.slack.views.forms.run import CHANNEL, RunFormOrigin, read_form_origin
-from bot.core.change.change_request import InvalidParameter
+from bot.core.change.change_request import MAX_REASON_LENGTH, InvalidParameter
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
 
@@ -116,6 +116,9 @@ class ChangeRequestForms:
         state = read_state(view)
         if origin is None or not is_complete_change_request(form_command):
             await ack(response_action="errors", errors={form.ACTION: "Choose what to change, and its new value."})
+            return
+        if len(form_command.rest) > MAX_REASON_LENGTH:
+            await ack(response_action="errors", errors={form.REASON: f"Shorten it to {MAX_REASON_LENGTH} characters."})
             return
         try:
             self.forms.catalog.check(form_command)

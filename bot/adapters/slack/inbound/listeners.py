@@ -15,6 +15,7 @@ from slack_bolt.app.async_app import AsyncApp
 
 from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
 from bot.adapters.slack.command_table import find_spec, inbox_kind
+from bot.adapters.slack.grammar.confirmation import UnconfirmedChange
 from bot.adapters.slack.inbound import clicks
 from bot.adapters.slack.inbound.accept import admit_job, dispatch_stored_job, start_job, try_accept_job
 from bot.adapters.slack.inbound.active_runs import ActiveRuns
@@ -109,6 +110,13 @@ class SlackListeners:
                 await ack()
                 await ChangeRequestForms(self.modals).show(trigger, origin, command)
                 return
+        except UnconfirmedChange as error:
+            await ack()
+            await ChangeRequestForms(self.modals).show(trigger, origin, error.command)
+            # A form is easily dismissed on a phone, and the button saves typing the request again.
+            offer = answers.clarification_message(**self._explain(error))
+            await send_answer(self.api, origin, offer, key=f"offer:{trigger}")
+            return
         except RequestError as error:
             await self._refuse(ack, origin, answers.clarification_message(**self._explain(error)), trigger)
             return
@@ -265,6 +273,8 @@ class SlackListeners:
         """
         try:
             command = self._parse_text(command_text)
+        except UnconfirmedChange as error:
+            command = error.command
         except RequestError:
             return [command_text, command_text]
         if command.word is CommandWord.PROPOSE:

@@ -84,13 +84,6 @@ FUNCTION_WORDS = (
     """)
 )
 """Words that are never the name of a service, script, sweep or finding."""
-CAUSES = _words("""
-    broken crashed dead decommissioned deploy down dropping drops errors failing fire flapping freeze frozen full gone
-    hanging hung incident leak leaking maintenance migrating migration move moving noisy outage overflowing overflows
-    patching reboot rebooting recabling replacing retired sev1 sev2 slow stuck swap swapping unresponsive upgrade
-    upgrading wedged
-""")
-"""A clause with one of these words gives the reason for a change."""
 OUTCOMES = _words("cancelled declined denied expired failed rejected")
 """No list can be filtered by these, so they are reported as ignored."""
 
@@ -197,6 +190,25 @@ SYSCTL_NAMES: Mapping[str, str] = {
     "file-max": "fs.file-max",
 }
 """Names of sysctls besides the last part of their key."""
+
+SYSCTL_DESCRIPTIONS: Mapping[str, str] = {
+    name: key
+    for names, key in {
+        "accept-queue accept-backlog listen-backlog listen-queue": "net.core.somaxconn",
+        "conntrack conntrack-table": "net.netfilter.nf_conntrack_max",
+        "ephemeral-port-range ephemeral-ports local-port-range port-range": "net.ipv4.ip_local_port_range",
+        "fin-timeout fin_timeout": "net.ipv4.tcp_fin_timeout",
+        "ipv4-forwarding": "net.ipv4.ip_forward",
+        "keepalive-time keepalive_time": "net.ipv4.tcp_keepalive_time",
+        "max-syn-backlog syn-backlog": "net.ipv4.tcp_max_syn_backlog",
+        "netdev-backlog": "net.core.netdev_max_backlog",
+        "rp_filter": "net.ipv4.conf.all.rp_filter",
+        "syn-cookies syncookies": "net.ipv4.tcp_syncookies",
+        "tw-reuse tw_reuse": "net.ipv4.tcp_tw_reuse",
+    }.items()
+    for name in names.split()
+}
+"""Words that mean a sysctl only when they are being set. They lead to a form, which shows the key."""
 
 SHARED_WORDS = frozenset().union(
     FILLER,

@@ -43,6 +43,7 @@ from bot.core.change.action_help import ActionHelp, ParameterHelp
 from bot.core.change.change_request import MAX_REASON_LENGTH
 from bot.core.change.guide import Target
 from bot.core.errors import RequestError
+from bot.core.hosts.endpoint import is_named
 
 CALLBACK = "wish.form"
 HOST = "wish.host"
@@ -51,6 +52,7 @@ TARGET = "wish.what"
 REASON = "wish.why"
 PARAMETER = "wish.param."
 ARGUMENTS = "wish.arguments"
+PHONE_LINE_LENGTH = 35
 PLANNING_TEXT = "Checking the host and planning the change. This takes a few seconds."
 
 
@@ -73,10 +75,7 @@ def build_change_request_form(
         blocks += _list_fields(catalog.actions[action_name], filled, targets)
     elif filled.params:
         blocks.append(_arguments_field([quote_word(f"{name}={value}") for name, value in filled.params.items()]))
-    reason_input = build_text_input(
-        REASON, filled.rest, "INC-42: the accept queue overflows at peak", MAX_REASON_LENGTH
-    )
-    blocks.append(build_input(REASON, "Reason", reason_input))
+    blocks.append(_reason_field(filled.rest))
     if not origin.channel:
         blocks.append(build_input(CHANNEL, "Channel", build_channel_menu(CHANNEL)))
     return modal_view("Request a change", blocks, close="Close", submit="Request", callback=CALLBACK, origin=origin)
@@ -160,6 +159,16 @@ def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] 
         yield _arguments_field(other_words)
 
 
+def _reason_field(reason: str) -> Block:
+    """A reason that is too long is shown in full, for the user to shorten."""
+    max_length = MAX_REASON_LENGTH if len(reason) <= MAX_REASON_LENGTH else 0
+    element = build_text_input(REASON, reason, "INC-42: the accept queue overflows at peak", max_length)
+    if len(reason) > PHONE_LINE_LENGTH:
+        element["multiline"] = True
+    hint = plain_text("The reason is only recorded. It does not limit or schedule the change.", 2_000)
+    return build_input(REASON, "Reason", element) | {"hint": hint}
+
+
 def _arguments_field(words: Sequence[str]) -> Block:
     return build_input(
         ARGUMENTS, "Arguments", build_text_input(ARGUMENTS, " ".join(words), "name=value"), optional=True
@@ -184,7 +193,7 @@ def _agrees(target: Target, typed: Mapping[str, str]) -> bool:
     """Whether a target has every typed value. A port, a protocol or ".service" may have been left out."""
     values = {"netns": "host", **target.params}
     return all(
-        re.fullmatch(rf"{re.escape(value)}(?::\d+)?(?:/[a-z]+|\.service)?", values.get(name, ""))
+        values.get(name) in (value, f"{value}.service") or is_named(value, values.get(name, ""))
         for name, value in typed.items()
     )
 
