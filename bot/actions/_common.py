@@ -16,6 +16,13 @@ from bot.probes.netns.names import HOST, get_name, shorten_label
 
 F = TypeVar("F", bound=Facts)
 
+_MEANING_BY_CHANGED_PROPERTY = {
+    "ActiveEnterTimestampMonotonic": "has been restarted",
+    "InvocationID": "has been restarted",
+    "MainPID": "has another main process now",
+    "CanReload": "does not support reloading",
+}
+
 
 class ProcessParams(Params):
     """The process."""
@@ -51,7 +58,7 @@ class NamespaceParams(Params):
 def require_facts(snapshot: Snapshot, probe: str, facts_type: type[F]) -> F | Refused:
     facts = snapshot.facts(probe)
     if isinstance(facts, Unknown):
-        return Refused(f"the change cannot be planned without the facts of {probe}: {facts.reason}")
+        return Refused(f"the change cannot be planned without the facts of {probe}: {facts.reason}", unread=True)
     if not isinstance(facts, facts_type):
         return Refused(f"the change cannot be planned: {probe} returned unexpected facts ({type(facts).__name__})")
     return facts
@@ -59,8 +66,13 @@ def require_facts(snapshot: Snapshot, probe: str, facts_type: type[F]) -> F | Re
 
 def check_same_process(pid: int, start_time: int) -> HostCheck:
     """Check that the process is still the same one. A pid can be reused, but not together with its start time."""
+    exited = f"process {pid} has exited"
     return HostCheck(
-        about=f"start time of process {pid}", argv=("awk", START_TIME_AWK, f"/proc/{pid}/stat"), expect=str(start_time)
+        about=f"start time of process {pid}",
+        argv=("awk", START_TIME_AWK, f"/proc/{pid}/stat"),
+        expect=str(start_time),
+        if_mismatch=exited,
+        if_error=exited,
     )
 
 
@@ -137,8 +149,16 @@ def enter_namespace(namespace: Namespace) -> tuple[Argv, tuple[HostCheck, ...]]:
 
 
 def check_in_namespace(pid: str, namespace: str, label: str) -> HostCheck:
+    if pid == "self":
+        gone = "the host's network namespace is a new one, as after a reboot"
+    else:
+        gone = f"the network namespace of {label} is gone, or process {pid} is no longer in it"
     return HostCheck(
-        about=f"network namespace of {label}", argv=("readlink", f"/proc/{pid}/ns/net"), expect=f"net:[{namespace}]"
+        about=f"network namespace of {label}",
+        argv=("readlink", f"/proc/{pid}/ns/net"),
+        expect=f"net:[{namespace}]",
+        if_mismatch=gone,
+        if_error=gone,
     )
 
 
@@ -148,14 +168,20 @@ def check_main_process(service: str, invocation: str, compare: CompareMode = Com
         argv=(MAIN_PROCESS_COMMAND, service),
         expect=invocation,
         compare=compare,
+        if_mismatch=f"{service} has been restarted" if compare is CompareMode.EQUALS else "",
     )
 
 
 def check_unit_property(unit: str, name: str, value: str, compare: CompareMode = CompareMode.EQUALS) -> HostCheck:
     """Check a property of a systemd unit. `--value` is not used: systemd 219 does not have it."""
+    if name == "ActiveState":
+        meaning = f"is no longer {value}" if compare is CompareMode.EQUALS else f"is {value} now"
+    else:
+        meaning = _MEANING_BY_CHANGED_PROPERTY.get(name, "") if compare is CompareMode.EQUALS else ""
     return HostCheck(
         about=f"{name} of {unit}",
         argv=("systemctl", "show", "-p", name, unit),
         expect=f"{name}={value}",
         compare=compare,
+        if_mismatch=f"{unit} {meaning}" if meaning else "",
     )

@@ -156,6 +156,8 @@ def _build_plan(container: Container, dependents: Sequence[Container]) -> Plan:
         step_limit=STEP_TIMEOUT_SECONDS,
         precondition=tuple(_check_state(target, "unchanged") for target in affected_containers),
         verify=tuple(_check_state(target, "restarted") for target in affected_containers),
+        replan=True,
+        side_effects=tuple(f"{other.label} shares the network of {container.label}" for other in dependents),
         risk=Risk.HIGH,
         summary=f"restart {container.engine.capitalize()} container{'s' if dependents else ''} {names}",
         title=f"restart {names}",
@@ -175,7 +177,10 @@ def _build_script_call(scripts: dict[str, str], container: Container) -> Argv:
 
 def _check_state(container: Container, state: str) -> HostCheck:
     return HostCheck(
-        about=f"container {container.label}", argv=_build_script_call(READ_STATE_SCRIPTS, container), expect=state
+        about=f"container {container.label}",
+        argv=_build_script_call(READ_STATE_SCRIPTS, container),
+        expect=state,
+        if_mismatch=f"container {container.label} has been restarted or stopped" if state == "unchanged" else "",
     )
 
 

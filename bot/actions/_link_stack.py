@@ -90,6 +90,7 @@ def add_stacked_mtu_rollback(
             "precondition": (*plan.precondition, *checks),
             "inverse": (*plan.inverse, *restore_steps),
             "impact": f"it also lowers the MTU of {names}; {plan.impact}",
+            "side_effects": tuple(f"it also lowers the MTU of {name}" for name in old_mtu_by_link),
             "undo": plan.undo.model_copy(update=undo_fields),
         }
     )

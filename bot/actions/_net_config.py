@@ -45,6 +45,8 @@ class ConfigStep:
     risk: Risk = Risk.MEDIUM
     drops_traffic: bool = False
     """Whether its purpose is to drop traffic. Only SSH sessions must then keep working."""
+    if_mismatch: str = ""
+    """What it means if the check prints something else."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +89,7 @@ class NamespaceConfig:
             argv=(*nsenter, *read_argv),
             expect=rollback.expected_output,
             namespace=netns_label,
+            if_mismatch=rollback.if_mismatch,
         )
         namespace_phrase = describe_namespace(netns_label, self.namespace.id)
         owner_suffix = f" in {self.owner}" if self.owner else ""
@@ -102,7 +105,11 @@ class NamespaceConfig:
             ),
             precondition=(*identity_checks, check),
             inverse=((*nsenter, *rollback.argv),),
-            verify=(*identity_checks, check.model_copy(update={"expect": forward.expected_output})),
+            verify=(
+                *identity_checks,
+                check.model_copy(update={"expect": forward.expected_output, "if_mismatch": forward.if_mismatch}),
+            ),
+            replan=True,
             risk=forward.risk,
             summary=f"{forward.title} {namespace_phrase}".replace("→", "->"),
             title=forward.title + owner_suffix,
@@ -135,7 +142,8 @@ def find_namespace_config(snapshot: Snapshot, netns: str, *required_parts: str) 
     for part in required_parts:
         if part not in parts:
             return Refused(
-                f"the {part}s {describe_namespace(namespace.label)} could not be read, or there are too many"
+                f"the {part}s {describe_namespace(namespace.label)} could not be read, or there are too many",
+                unread=True,
             )
     is_ssh_netns = ssh_connection.netns == namespace.id or (not ssh_connection.netns and namespace.host)
     sessions = _list_sessions(ssh_connection, snapshot) if is_ssh_netns else ()

@@ -132,6 +132,7 @@ class Route(RouteKey):
             impact,
             risk,
             drops_traffic,
+            f"a route {self.key} exists now" if verb == "delete" else f"the route {self.key} was changed or deleted",
         )
 
     @property

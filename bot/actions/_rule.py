@@ -110,6 +110,7 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
         impact,
         add_risk,
         bool(rule.type),
+        f"the {noun} with priority {rule.priority} was deleted or added twice",
     )
     delete_step = ConfigStep(
         (*ip_rule_argv, "delete", *spec),
@@ -119,6 +120,7 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
         delete_effect,
         delete_impact,
         risk,
+        if_mismatch=f"the {noun} with priority {rule.priority} exists now",
     )
     read_argv = ("sh", "-c", COUNT_RULES, "sh", f"-{family}", f"{rule.priority}: {text}")
     forward, rollback = (add_step, delete_step) if add else (delete_step, add_step)

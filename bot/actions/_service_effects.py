@@ -1,5 +1,7 @@
 """Adds to a restart or reload what makes it safe: a configuration test, and warnings about what else it affects."""
 
+from collections.abc import Sequence
+
 from bot.actions._ssh_protection import explain_protected_service, read_ssh_connection
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
@@ -33,7 +35,7 @@ def add_config_test(plan: Plan, name: str, snapshot: Snapshot, *, is_restart: bo
     details = find_details(name, snapshot)
     if isinstance(facts, Unknown) and "unit_details" in snapshot.outcomes:
         return _add_gap(
-            plan,
+            _add_side_effects(plan, "its configuration and dependent units could not be checked"),
             "its configuration and dependent units were not checked",
             f"The unit's details could not be read: {facts.reason}.",
         )
@@ -83,9 +85,10 @@ def add_affected_units(
         overflow_note = f" and {len(units) - MAX_LISTED_UNITS} more"
     else:
         overflow_note = ""
-    if units:
-        return _prepend_warning(plan, f"systemd also {effect} {', '.join(units[:MAX_LISTED_UNITS])}{overflow_note}")
-    return plan
+    if not units:
+        return plan
+    warning = f"systemd also {effect} {', '.join(units[:MAX_LISTED_UNITS])}{overflow_note}"
+    return _prepend_warning(plan, warning, [f"systemd also {effect} {unit}" for unit in units])
 
 
 def _add_gap(plan: Plan, warning: str, explanation: str) -> Plan:
@@ -93,5 +96,10 @@ def _add_gap(plan: Plan, warning: str, explanation: str) -> Plan:
     return plan.model_copy(update={"impact": f"{plan.impact} ({warning})", "does": f"{plan.does} {explanation}"})
 
 
-def _prepend_warning(plan: Plan, text: str) -> Plan:
-    return plan.model_copy(update={"impact": f"{text}; {plan.impact}"})
+def _prepend_warning(plan: Plan, text: str, side_effects: Sequence[str] = ()) -> Plan:
+    """`side_effects` are the parts of a warning that lists several."""
+    return _add_side_effects(plan, *(side_effects or [text])).model_copy(update={"impact": f"{text}; {plan.impact}"})
+
+
+def _add_side_effects(plan: Plan, *side_effects: str) -> Plan:
+    return plan.model_copy(update={"side_effects": (*plan.side_effects, *side_effects)})

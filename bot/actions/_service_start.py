@@ -1,5 +1,7 @@
 """Plans `service.restart` for a service that has failed or was stopped."""
 
+from functools import partial
+
 from bot.actions._common import check_unit_property, strip_service_suffix
 from bot.actions._service import RESTART_TIMEOUT_SECONDS, build_manager_command
 from bot.core.change.action import Refused
@@ -21,6 +23,7 @@ def plan_start(manager: str, unit: UnitDetails) -> Plan | Refused:
         steps=(*reset_steps, build_manager_command(manager, unit.name, "restart")),
         precondition=(down_check,),
         verify=(up_check,),
+        replan=True,
         risk=Risk.HIGH,
         step_limit=RESTART_TIMEOUT_SECONDS,
         summary=f"start {unit.name} ({_describe_state(unit)})",
@@ -56,9 +59,9 @@ def _describe_state(unit: UnitDetails) -> str:
 def _check_down_and_up(manager: str, unit: UnitDetails) -> tuple[HostCheck, HostCheck]:
     if manager != "systemd":
         argv = (MAIN_PROCESS_COMMAND, unit.name, NOT_RUNNING)
-        down_check = HostCheck(about=f"main process of {unit.name}", argv=argv, expect=NOT_RUNNING)
-        return down_check, down_check.model_copy(update={"compare": CompareMode.DIFFERS})
+        check = partial(HostCheck, about=f"main process of {unit.name}", argv=argv, expect=NOT_RUNNING)
+        return check(if_mismatch=f"{unit.name} is running now"), check(compare=CompareMode.DIFFERS)
     up_check = check_unit_property(unit.name, "ActiveState", "active")
     if unit.waits_for_restart:  # it may reach its start limit before the approval
-        return up_check.model_copy(update={"compare": CompareMode.DIFFERS}), up_check
+        return check_unit_property(unit.name, "ActiveState", "active", CompareMode.DIFFERS), up_check
     return check_unit_property(unit.name, "ActiveState", unit.state), up_check

@@ -151,6 +151,7 @@ def check_no_login_server(nsenter: Argv, port: int, label: str) -> HostCheck:
         about=f"whether an SSH server or a tunnel listens on port {port} {describe_namespace(label)}",
         argv=(*nsenter, "sh", "-c", READ_LOGIN_SERVER, "sh", str(port)),
         expect="no",
+        if_mismatch=f"an SSH server or a tunnel is listening on port {port} {describe_namespace(label)}",
     )
 
 

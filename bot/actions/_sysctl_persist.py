@@ -67,7 +67,12 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
     if obstacle := _find_obstacle(boot, path, key, value):
         return Refused(f"{key} cannot be made persistent: {obstacle}")
     old_line = next((f"{key} = {file.assignments[0].value}" for file in boot.drop_ins if file.path == path), "")
-    check = HostCheck(about=path, argv=("sh", "-c", READ_FILE, "sh", path), expect=old_line or "absent")
+    check = HostCheck(
+        about=path,
+        argv=("sh", "-c", READ_FILE, "sh", path),
+        expect=old_line or "absent",
+        if_mismatch=f"{path} has been changed",
+    )
     reload_source = find_reload_source(boot, key)
     if reload_source and reload_source.value != value:
         caveat = f"{reload_source} if someone runs `sysctl -p` or `sysctl --system`"

@@ -248,10 +248,7 @@ def _describe_numbers(setting: SysctlChange) -> str:
         return ""
     if key == SOMAXCONN and new[0] < old[0]:
         # The kernel applies somaxconn in listen(), so lowering it does not shrink an existing queue.
-        return (
-            f"Caps the backlog of new listeners at {new[0]:,}."
-            " Servers that are already listening keep their longer queue until their next restart."
-        )
+        return f"Caps the backlog of new listeners at {new[0]:,}."
     if key == PORT_RANGE_KEY:
         return f"Outgoing connections get {new[1] - new[0] + 1:,} ephemeral ports per destination."
     if key in MEMORY_LIMIT_KEYS:

@@ -80,6 +80,12 @@ def explain_unsafe_value(key: str, old: str, new: str, sockstat: SockstatFacts |
     return _check_numbers(key, old_numbers, numbers, sockstat)
 
 
+def depends_on_usage(key: str, old: str, new: str) -> bool:
+    """Whether `explain_unsafe_value` considers the memory in use, which may grow before the approval."""
+    pairs = zip(parse_numbers(old), parse_numbers(new), strict=False)
+    return key in MEMORY_LIMIT_KEYS and any(new_value < old_value for old_value, new_value in pairs)
+
+
 def describe_limits(key: str) -> str:
     if choices := find_value_texts(key):
         return " or ".join(

@@ -137,6 +137,7 @@ def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan
         step_limit=START_TIMEOUT_SECONDS + 60,
         precondition=(check_same_process(process.pid, process.start_time),),
         verify=(check,),
+        replan=True,
         risk=Risk.HIGH,
         summary=f"restart container {process.container} of pod {process.pod}",
         title=f"restart {process.pod} ({process.container})",

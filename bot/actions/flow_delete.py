@@ -50,12 +50,14 @@ def plan(params: FlowDelete, snapshot: Snapshot) -> Plan | Refused:
         about=f"UDP flows from {group.service} to {group.backend}",
         argv=("sh", "-c", READ_ANY_FLOW, "sh", *selector),
         expect="some",
+        if_mismatch=f"no UDP flow to {group.service} is being sent to {group.backend} any more",
     )
     flows_label = f"the flow of {group.client}" if group.flows == 1 else f"{group.flows:,} flows"
     return Plan(
         steps=(("conntrack", "-D", *selector),),
         precondition=(check,),
-        verify=(check.model_copy(update={"expect": "none"}),),
+        verify=(check.model_copy(update={"expect": "none", "if_mismatch": ""}),),
+        replan=True,
         risk=Risk.LOW,
         summary=f"delete {flows_label} to {group.service} (UDP), still sent to {group.backend}",
         title=f"delete {format_count(group.flows, 'stale UDP flow')} to {group.service}",

@@ -1,7 +1,10 @@
 """Sets the IPVS idle timeouts. An open connection picks up the new timeout with its next packet."""
 
+import shlex
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from functools import partial
+from itertools import combinations
 from typing import Any
 
 from pydantic import Field
@@ -13,8 +16,8 @@ from bot.actions._common import (
     require_facts_of_namespace,
 )
 from bot.core.change.action import Action, Refused
-from bot.core.change.change import HostCheck, Plan, Undo
-from bot.core.change.command import Command
+from bot.core.change.change import Argv, HostCheck, Plan, Undo
+from bot.core.change.command import UNCHANGED, Command
 from bot.core.change.guide import Guide, Target
 from bot.core.durations import parse_duration
 from bot.core.errors import RequestError
@@ -37,6 +40,15 @@ class IpvsTimeouts(NamespaceParams):
 
 MIN_TIMEOUT_SECONDS = {"tcp": 60, "tcpfin": 10, "udp": 10}
 """The shortest values allowed. With less, entries expire while their connections are still in use."""
+
+TIMEOUT_NAMES = ("tcp", "tcpfin", "udp")
+
+READ_TIMEOUTS = (
+    'ipvsadm -Ln --timeout | awk -v names=" $* " \''
+    '$1 == "Timeout" { found = 1; if (names ~ / tcp /) print $5; if (names ~ / tcpfin /) print $6;'
+    " if (names ~ / udp /) print $7 } END { exit !found }'"
+)
+"""sh: prints the timeouts that its arguments name."""
 
 TIMEOUT_SUBJECTS = {"tcp": "idle TCP connections", "tcpfin": "connections in FIN_WAIT", "udp": "idle UDP flows"}
 
@@ -75,7 +87,8 @@ def list_tables(snapshot: Snapshot) -> Sequence[Target]:
     ]
 
 
-def plan(params: IpvsTimeouts, snapshot: Snapshot) -> Plan | Refused:
+def plan(params: IpvsTimeouts, snapshot: Snapshot, *, sets_all: bool = False) -> Plan | Refused:
+    """A change sets and checks only the timeouts that differ. With `sets_all`, it is as gates before 0.5.0 need it."""
     result = require_facts_of_namespace(snapshot, params.netns, "ipvs", IpvsFacts)
     if isinstance(result, Refused):
         return result
@@ -101,30 +114,47 @@ def plan(params: IpvsTimeouts, snapshot: Snapshot) -> Plan | Refused:
         ),
     )
     refusal = next((reason for applies, reason in refusal_conditions if applies), "")
-    return Refused(refusal) if refusal else _build_plan(namespace, table, new)
+    return Refused(refusal) if refusal else _build_plan(namespace, table, new, sets_all=sets_all)
 
 
-def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Plan:
+def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...], *, sets_all: bool) -> Plan:
     nsenter, identity_checks = enter_namespace(namespace)
     old = tuple(seconds or 0 for seconds in (table.tcp, table.tcpfin, table.udp))
     namespace_phrase = describe_namespace(namespace.label, namespace.id)
     risk, impact = _describe_risk_and_impact(old, new)
     undo_risk, undo_impact = _describe_risk_and_impact(new, old)
-    check = HostCheck(
-        about=f"IPVS timeouts {describe_namespace(namespace.label)}",
-        argv=(*nsenter, "ipvsadm", "-Ln", "--timeout"),
-        expect=f"Timeout (tcp tcpfin udp): {_join_values(old)}",
-    )
+    names = [
+        name
+        for name, old_value, new_value in zip(TIMEOUT_NAMES, old, new, strict=True)
+        if sets_all or old_value != new_value
+    ]
+
+    def set_values(values: Sequence[int]) -> Argv:
+        return (
+            *nsenter,
+            "ipvsadm",
+            "--set",
+            *_fill_unset(dict(zip(TIMEOUT_NAMES, map(str, values), strict=True)), names),
+        )
+
+    def check_values(values: Sequence[int]) -> HostCheck:
+        expected = [str(value) for name, value in zip(TIMEOUT_NAMES, values, strict=True) if name in names]
+        read_argv, output = _read_timeouts(names, expected)
+        settings = ", ".join(f"{name} {value} s" for name, value in zip(names, expected, strict=True))
+        return HostCheck(
+            about=f"IPVS timeouts ({' '.join(names)}) {describe_namespace(namespace.label)}",
+            argv=(*nsenter, *read_argv),
+            expect=output,
+            if_mismatch=f"IPVS {describe_namespace(namespace.label)} no longer has the timeout {settings}",
+        )
+
     done_title, effect = _describe_change(old, new)
     undo_title, undo_effect = _describe_change(new, old)
     return Plan(
-        steps=((*nsenter, "ipvsadm", "--set", *map(str, new)),),
-        precondition=(*identity_checks, check),
-        inverse=((*nsenter, "ipvsadm", "--set", *map(str, old)),),
-        verify=(
-            *identity_checks,
-            check.model_copy(update={"expect": f"Timeout (tcp tcpfin udp): {_join_values(new)}"}),
-        ),
+        steps=(set_values(new),),
+        precondition=(*identity_checks, check_values(old)),
+        inverse=(set_values(old),),
+        verify=(*identity_checks, check_values(new)),
         risk=risk,
         summary=f"IPVS timeouts (tcp tcpfin udp) {_join_values(old)} -> {_join_values(new)} {namespace_phrase}",
         title=f"set {done_title}",
@@ -143,6 +173,18 @@ def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Pla
             risk=undo_risk,
         ),
     )
+
+
+def _fill_unset(values: Mapping[str, str], names: Sequence[str], filler: str = "0") -> list[str]:
+    """The three values, with `filler` for those that are not in `names`. To ipvsadm, 0 means "leave it as it is"."""
+    return [values[name] if name in names else filler for name in TIMEOUT_NAMES]
+
+
+def _read_timeouts(names: Sequence[str], values: Sequence[str]) -> tuple[Argv, str]:
+    """The command that reads these timeouts, and what it prints if they have these values."""
+    if len(names) == len(TIMEOUT_NAMES):
+        return ("ipvsadm", "-Ln", "--timeout"), f"Timeout (tcp tcpfin udp): {' '.join(values)}"
+    return ("sh", "-c", READ_TIMEOUTS, "sh", *names), " ".join(values)
 
 
 def _describe_change(old: Sequence[int], new: Sequence[int]) -> tuple[str, str]:
@@ -192,19 +234,6 @@ def _describe_risk_and_impact(old: Sequence[int], new: Sequence[int]) -> tuple[R
     return risk, impact
 
 
-def evaluate_undo(_params: IpvsTimeouts, applied_plan: Plan) -> Refused | None:
-    # The last precondition expects "Timeout (tcp tcpfin udp): 900 120 300".
-    old = applied_plan.precondition[-1].expect.split()[-3:]
-    too_short_names = [
-        name
-        for (name, minimum), old_value in zip(MIN_TIMEOUT_SECONDS.items(), old, strict=True)
-        if int(old_value) < minimum
-    ]
-    if too_short_names:
-        return Refused(f"the old timeouts were too short: {_describe_minimum(too_short_names)}")
-    return None
-
-
 def _describe_minimum(names: Sequence[str]) -> str:
     return ", ".join(f"{name} needs at least {MIN_TIMEOUT_SECONDS[name]} s" for name in names)
 
@@ -213,11 +242,25 @@ def _join_values(values: tuple[int | None, ...]) -> str:
     return " ".join(map(str, values))
 
 
-_VALUES = "<tcp> <tcpfin> <udp>"
-_PROOF = "ipvsadm -Ln --timeout", f"Timeout (tcp tcpfin udp): {_VALUES}"
-COMMANDS = (
-    Command("read", _PROOF[0], netns=True),
-    Command("change", f"ipvsadm --set {_VALUES}", values=_VALUES, proof=_PROOF, netns=True),
+def _declare_change(names: Sequence[str]) -> Command:
+    """A rule of the gate has three patterns. Those of the timeouts that stay as they are do not count."""
+    placeholders = {name: f"<{name}>" for name in TIMEOUT_NAMES}
+    read_argv, output = _read_timeouts(names, [placeholders[name] for name in names])
+    return Command(
+        "change",
+        f"ipvsadm --set {' '.join(_fill_unset(placeholders, names))}",
+        values=" ".join(_fill_unset(placeholders, names, UNCHANGED)),
+        proof=(shlex.join(read_argv), output),
+        netns=True,
+    )
+
+
+# The first shape that matches a command counts, so the one with all three timeouts comes last.
+_SELECTIONS = [names for count in (1, 2, 3) for names in combinations(TIMEOUT_NAMES, count)]
+COMMANDS = tuple(
+    command
+    for change in map(_declare_change, _SELECTIONS)
+    for command in (Command("read", change.proof[0], netns=True), change)
 )
 ACTION = Action(
     name="ipvs.timeouts",
@@ -225,7 +268,7 @@ ACTION = Action(
     params=IpvsTimeouts,
     reads=("netns", "ipvs"),
     plan=plan,
-    evaluate_undo=evaluate_undo,
+    plan_for_older_gate=partial(plan, sets_all=True),
     guide=Guide(
         risk="low; medium if tcp or udp gets shorter",
         undo="the old timeouts",

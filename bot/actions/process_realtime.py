@@ -118,6 +118,7 @@ def _check_scheduling(pid: int, policy: int, priority: int) -> HostCheck:
         about=f"scheduling policy and real-time priority of process {pid}",
         argv=("awk", READ_SCHEDULING, f"/proc/{pid}/stat"),
         expect=f"{policy} {priority}",
+        if_mismatch=f"the scheduling of process {pid} has been changed",
     )
 
 

@@ -92,6 +92,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         step_limit=wait_seconds + 30,
         precondition=(check_same_process(process.pid, process.start_time),),
         verify=(HostCheck(about=subject, argv=("sh", "-c", READ_STATE, "sh", pid, start_time), expect="ended"),),
+        replan=True,
         risk=Risk.HIGH,
         summary=f"terminate {process.process}[{pid}] {location_phrase}",
         title=f"terminate {process.process}",

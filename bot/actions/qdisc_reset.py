@@ -111,7 +111,10 @@ def _plan_flush(
         )
     _, identity_checks = enter_namespace(namespace)
     index_check = HostCheck(
-        about=f"index of {device}", argv=("cat", f"/sys/class/net/{device}/ifindex"), expect=str(link.index)
+        about=f"index of {device}",
+        argv=("cat", f"/sys/class/net/{device}/ifindex"),
+        expect=str(link.index),
+        if_mismatch=f"{device} has been recreated",
     )
     length_check = HostCheck(
         about=f"txqueuelen of {device}",
@@ -185,7 +188,14 @@ def _kernel_keeps_backlog(snapshot: Snapshot) -> bool:
 def _check_qdiscs(device: str, expected_texts: list[str]) -> tuple[HostCheck, ...]:
     argv = ("sh", "-c", FIND_QDISCS, "sh", device, *expected_texts)
     if expected_texts:
-        return (HostCheck(about=f"qdiscs of {device}", argv=argv, expect="unchanged"),)
+        return (
+            HostCheck(
+                about=f"qdiscs of {device}",
+                argv=argv,
+                expect="unchanged",
+                if_mismatch=f"the qdiscs of {device} have been changed",
+            ),
+        )
     return ()
 
 
@@ -239,7 +249,13 @@ def _plan_shaper_removal(
         steps=((*nsenter, "tc", "qdisc", "del", "dev", device, "root"),),
         precondition=(*identity_checks, shaper_check),
         inverse=((*nsenter, *restore_argv),),
-        verify=(*identity_checks, shaper_check.model_copy(update={"compare": CompareMode.DIFFERS})),
+        verify=(
+            *identity_checks,
+            shaper_check.model_copy(
+                update={"compare": CompareMode.DIFFERS, "if_mismatch": f"{device} has that shaper again"}
+            ),
+        ),
+        replan=True,
         risk=Risk.MEDIUM,
         summary=f"remove the shaper of {device} {namespace_phrase}: {root_qdisc.kind} {root_qdisc.spec}",
         title=f"remove the tbf shaper from {device}{owner_suffix}",

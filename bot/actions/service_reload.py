@@ -30,6 +30,7 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
         steps=(build_manager_command(manager, unit.name, "reload"),),
         precondition=(*can_reload_checks, *not_restarted_checks),
         verify=not_restarted_checks,
+        replan=True,
         risk=Risk.MEDIUM,
         summary=f"reload {unit.name} (main process {unit.main_pid})",
         title=f"reload {strip_service_suffix(unit.name)}",

@@ -68,7 +68,7 @@ def _plan_start(
         return Refused(reason, final=True)
     details_result = require_facts(snapshot, "unit_details", UnitDetailsFacts)
     if isinstance(details_result, Refused):
-        return Refused(f"no service {name!r} is running on this host, and {details_result.reason}")
+        return Refused(f"no service {name!r} is running on this host, and {details_result.reason}", unread=True)
     if details is None or details.load_state == "not-found":
         return refuse_unknown_service(requested_name, facts)
     start_plan = plan_start(facts.manager, details)
@@ -88,6 +88,7 @@ def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
         steps=(build_manager_command(manager, unit.name, "restart"),),
         precondition=check_not_restarted(manager, unit),
         verify=check_restarted(manager, unit),
+        replan=True,
         risk=Risk.HIGH,
         step_limit=RESTART_TIMEOUT_SECONDS,
         summary=f"restart {unit.name}" + (f" (main process {unit.main_pid})" if unit.main_pid else ""),
@@ -151,6 +152,7 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
             check_start_time(socket.name, socket.started, CompareMode.DIFFERS),
             *(check for unit in running_services for check in check_restarted("systemd", unit)),
         ),
+        replan=True,
         risk=Risk.HIGH,
         step_limit=RESTART_TIMEOUT_SECONDS,
         summary=f"restart {', '.join(units_to_start)}",
@@ -158,6 +160,7 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
         + "".join(f" and {strip_service_suffix(unit.name)}" for unit in running_services),
         done=f"{' and '.join((socket.name, *(unit.name for unit in running_services)))} restarted",
         does="The socket is closed and reopened.",
+        side_effects=tuple(f"it also restarts {name}" for name in units_to_start if name != socket.name),
         impact=_IMPACT,
         not_fixed=_NOT_FIXED,
     )

@@ -105,6 +105,7 @@ def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
         about=f"connections in state {params.state} on port {port} {describe_namespace(namespace.label)}",
         argv=(*nsenter, "sh", "-c", READ_ANY_CONNECTION, "sh", params.state, port),
         expect="some",
+        if_mismatch=f"port {port} has no connections in state {params.state} {describe_namespace(namespace.label)}",
     )
     survivors_check = HostCheck(
         about=f"earlier {check.about}",

@@ -33,6 +33,7 @@ from bot.actions._sysctl_persist import (
 from bot.actions._sysctl_text import MEMORY_LIMIT_KEYS, SOMAXCONN, SysctlChange, describe_setting
 from bot.actions._sysctl_validation import validate_offered_setting, validate_setting
 from bot.actions._sysctl_values import (
+    depends_on_usage,
     describe_effect,
     describe_limits,
     explain_forbidden_change,
@@ -46,6 +47,7 @@ from bot.core.change.command import SECRET_SYSCTL_PATTERN, Command, write_script
 from bot.core.change.guide import Guide, Target
 from bot.core.change.host_program import collapse_blanks
 from bot.core.errors import RequestError, suggest_name
+from bot.core.report.report import Risk
 from bot.core.sysctl_key import find_interface, normalize_key
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
@@ -84,11 +86,15 @@ class SysctlSet(NamespaceParams):
 
 
 TAKES_EFFECT_LATER: tuple[tuple[str, str], ...] = (
+    (SOMAXCONN, "servers that are already listening keep their current backlog until they are restarted"),
     ("net.core.[rw]mem_*", "open sockets keep their buffers"),
     ("net.ipv4.conf.default.*", "existing interfaces keep their own setting"),
     ("net.ipv4.conf.*.rp_filter", "a higher value on `all` or on the interface, which takes precedence"),
 )
 """(key pattern, limit): what is unaffected by a new value, whether higher or lower."""
+
+UNTIL_RESTART = {SOMAXCONN: "Running servers keep their backlog until they are restarted."}
+"""Without a restart, a new value of these keys does nothing for the servers that it is meant for."""
 
 EMPTY = "(empty)"
 
@@ -295,9 +301,16 @@ def _build_plan(
     old, value = old_and_new
     owner = "" if namespace.host else f"the {format_owner(namespace, snapshot)} {kind}"
     nsenter, identity_checks = ((), (IN_HOST_NETNS,)) if params.persist else enter_namespace(namespace)
-    check = HostCheck(
-        about=f"{key} in {namespace.label}", argv=(*nsenter, "sysctl", "-n", key), expect=old, namespace=namespace.label
-    )
+
+    def check_value(expected: str) -> HostCheck:
+        return HostCheck(
+            about=f"{key} in {namespace.label}",
+            argv=(*nsenter, "sysctl", "-n", key),
+            expect=expected,
+            namespace=namespace.label,
+            if_mismatch=f"{key} is now {{found}} {describe_namespace(namespace.label)}, not {expected or 'empty'}",
+        )
+
     namespace_phrase = describe_namespace(namespace.label, namespace.id)
     risk, impact = describe_effect(key, old, value, sockstat)
     other_values = describe_other_values(snapshot, key, old, value) if namespace.host else ""
@@ -305,19 +318,21 @@ def _build_plan(
     undo = _describe_undo(key, (value, old), namespace_phrase, sockstat, owner)
     runtime_plan = Plan(
         steps=((*nsenter, *_build_write_command(key, value)),),
-        precondition=(*identity_checks, check),
+        precondition=(*identity_checks, check_value(old)),
         inverse=((*nsenter, *_build_write_command(key, old)),),
-        verify=(*identity_checks, check.model_copy(update={"expect": value})),
+        verify=(*identity_checks, check_value(value)),
         risk=risk,
         summary=f"{key} {old or EMPTY} -> {value} {namespace_phrase}",
         title=f"{verb} {done_title}",
         done=done_title,
         does=effect,
         impact=f"{impact}. Only the host changes: {other_values}" if other_values else impact,
-        not_fixed="; ".join(_list_caveats(key, old, value)),
+        not_fixed="; ".join(_list_caveats(key)),
         undo=undo.model_copy(update={"readable": _list_readable_writes(nsenter, key, old)}),
         other_sysctl="" if has_safe_range(key) else key,
         readable=_list_readable_writes(nsenter, key, value),
+        until_restart=UNTIL_RESTART.get(key, ""),
+        replan=params.persist or depends_on_usage(key, old, value),
     )
     if not params.persist:
         return runtime_plan.model_copy(update={"keep": describe_reset(key, value, namespace, owner, snapshot)})
@@ -352,14 +367,16 @@ def _add_drop_in(runtime_plan: Plan, drop_in: DropIn) -> Plan:
 
 def _persist_only(runtime_plan: Plan, drop_in: DropIn, key: str, value: str) -> Plan:
     """The value is already active, usually from an earlier fix, so writing the file is the whole change."""
+    *identity_checks, value_check = runtime_plan.precondition
     setting = f"{key.rpartition('.')[2]} {value}"
     return Plan(
         steps=(drop_in.write,),
         told=(f"Writes {key} = {value} to {drop_in.path}.",),
         readable=((drop_in.readable_write,),),
-        precondition=(*runtime_plan.precondition, drop_in.check_before),
+        precondition=(*identity_checks, value_check.model_copy(update={"guard": True}), drop_in.check_before),
         inverse=(drop_in.restore,),
-        verify=(*runtime_plan.precondition, drop_in.check_after),
+        verify=(*identity_checks, drop_in.check_after),
+        replan=True,
         risk=runtime_plan.risk,
         other_sysctl=runtime_plan.other_sysctl,
         summary=f"{key} stays {value} after a reboot ({drop_in.path})",
@@ -389,6 +406,7 @@ def _describe_change(key: str, old: str, new: str, sockstat: SockstatFacts | Non
 def _describe_undo(
     key: str, old_and_new: tuple[str, str], namespace_phrase: str, sockstat: SockstatFacts | None, owner: str
 ) -> Undo:
+    """A rollback may restore a value that netdiag would never set, but only as a high-risk change."""
     old, new = old_and_new
     risk, impact = describe_effect(key, old, new, sockstat)
     verb, done_title, effect = _describe_change(key, old, new, sockstat, owner)
@@ -399,13 +417,12 @@ def _describe_undo(
         does=effect,
         impact=impact,
         not_fixed="; ".join(_list_texts(TAKES_EFFECT_LATER, key)),
-        risk=risk,
+        until_restart=UNTIL_RESTART.get(key, ""),
+        risk=Risk.HIGH if explain_forbidden_change(key, "", new) else risk,
     )
 
 
-def _list_caveats(key: str, old: str, new: str) -> list[str]:
-    if key == SOMAXCONN and int(new) > int(old):
-        return ["servers that are already listening keep their current backlog until they are restarted"]
+def _list_caveats(key: str) -> list[str]:
     if not has_safe_range(key):
         return ["netdiag verifies only the value, and a rollback restores only this key"]
     return _list_texts((*TAKES_EFFECT_LATER, *NOT_FIXED), key)
@@ -413,12 +430,6 @@ def _list_caveats(key: str, old: str, new: str) -> list[str]:
 
 def _list_texts(texts_by_pattern: tuple[tuple[str, str], ...], key: str) -> list[str]:
     return [text for pattern, text in texts_by_pattern if fnmatchcase(key, pattern)]
-
-
-def evaluate_undo(params: SysctlSet, applied_plan: Plan) -> Refused | None:
-    old_values = {check.argv[-1]: check.expect for check in applied_plan.precondition}
-    reason = explain_forbidden_change(params.key, "", old_values.get(params.key, ""))
-    return Refused(reason) if reason else None
 
 
 _PLACEHOLDER_PATTERNS = dict.fromkeys(("value", "old"), "[A-Za-z0-9_+.,:-]+( [A-Za-z0-9_+.,:-]+)*")
@@ -464,7 +475,6 @@ ACTION = Action(
     params=SysctlSet,
     reads=("netns", "sysctl_net"),
     plan=plan,
-    evaluate_undo=evaluate_undo,
     may_read=("sockstat", "rp_filter", "forwarding"),
     reads_late=("sysctl_boot", "net_config_full"),
     validate_params=validate_setting,

@@ -12,9 +12,11 @@ from bot.adapters.files.sweeps.file_format import SweepReferences
 from bot.adapters.slack.views.blocks import Message, bold_line, fallback_text, fixed_width_text, rich_text_block
 from bot.adapters.store.find import leftover_error
 from bot.core.change import policy as policy_rules
+from bot.core.change.action import Params
 from bot.core.change.approval.record import ChangeRecord, Conditions, Decision
 from bot.core.change.approval.transition_request import TransitionRequest
 from bot.core.change.approval.transition_table import FINAL_STATES, TRANSITIONS, ChangeState, ChangeTransition
+from bot.core.change.change import Plan
 from bot.core.people import AccountStatus
 from bot.core.report.report import HostReport
 from bot.core.sweep.sweep import SweepConfig
@@ -86,3 +88,11 @@ def with_filters(probe: Probe[Any], pids: Iterable[int], filters: Sequence[Seque
     return with_parameters(
         probe, capture_pids=" ".join(map(str, pids)), capture_filters=f"{all_packets_filter};{rare_packets_filter}"
     )
+
+
+def allow_rollback(params: Params, done: Plan) -> None:
+    """No built-in action refuses to restore a value that it replaced."""
+
+
+def allow_timeouts_rollback(_params: Params, done: Plan) -> None:
+    """Like `allow_rollback`, with the released name of its first parameter."""

@@ -462,17 +462,20 @@ def test_every_sysctl_rejects_a_non_numeric_value(key: str) -> None:
     assert isinstance(plan_sysctl_set(key, "7 8 9", "not-a-number"), Refused)
 
 
-def test_rollback_to_a_forbidden_sysctl_value_is_refused() -> None:
-    evaluate = CATALOG["sysctl.set"].evaluate_undo
-    params = CATALOG["sysctl.set"].params
-    assert evaluate is not None
-    for key, old, new, allowed in (
-        ("net.ipv4.tcp_syncookies", "0", "1", False),
-        ("net.ipv4.conf.eth1.rp_filter", "1", "2", True),
-        ("net.netfilter.nf_conntrack_max", "262144", "524288", True),
-    ):
-        request_params = params.model_validate({"netns": "host", "key": key, "value": new})
-        assert (evaluate(request_params, plan_sysctl_set(key, old, new)) is None) == allowed, key
+@pytest.mark.parametrize("new", ["1024", "8192"])
+def test_somaxconn_says_that_running_servers_keep_their_backlog(new: str) -> None:
+    plan = plan_sysctl_set("net.core.somaxconn", "4096", new)
+    assert "Running servers keep their backlog" in plan.until_restart
+    assert plan.undo.until_restart == plan.until_restart
+
+
+def test_restoring_a_forbidden_sysctl_value_is_high_risk() -> None:
+    plan = plan_sysctl_set("net.ipv4.tcp_syncookies", "0", "1")
+    assert (plan.risk, plan.undo.risk) == ("low", "high")
+
+
+def test_no_built_in_action_refuses_to_restore_a_value_that_it_replaced() -> None:
+    assert [name for name, action in CATALOG.items() if action.evaluate_undo] == []
 
 
 @pytest.mark.parametrize("pod", ["web/shop-0", ""])

@@ -80,7 +80,7 @@ CONNECTION_FAILURE = HostFailure(cause=FailureCause.UNREACHABLE, reason="connect
 def kind(program: str) -> str:
     """The purpose of a program: "preflight", "hello", "apply", "confirm" or "inquire"."""
     marks = {"BOT_NOW=": "apply", "answer 0 confirmed": "confirm", "answer 0 told": "inquire"}
-    marks |= {"netdiag-preflight-end": "preflight"}
+    marks |= {"netdiag-preflight-end": "preflight", "answer 0 ready": "preflight"}
     return next((name for mark, name in marks.items() if mark in program), "hello")
 
 

@@ -1,17 +1,30 @@
 """Installs the gate's real files in a directory, and talks to the gate as netdiag does, without SSH and sudo."""
 
+import json
 import shutil
 import subprocess
+import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import pytest
 
 from bot.adapters.ssh.installer import list_files
 from bot.core.change.change import Change, Plan
 from bot.core.change.host_program import HostLayout
 from bot.core.gate.requests import PROTOCOL_VERSION, read_refusal
 from tests.shells import SYSTEMS
+
+LIST_FILES = """
+import json, sys
+from bot.adapters.ssh.installer import list_files
+from bot.core.change.host_program import HostLayout
+root = sys.argv[1]
+json.dump(dict(list_files(root, f"{root}/limits", HostLayout(f"{root}/ledger", f"{root}/lock"))), sys.stdout)
+"""
 
 
 def make_change(action: str, plan: Plan, change_id: str = "c0ffee01") -> Change:
@@ -86,3 +99,20 @@ class GateHost:
             assert line, "the gate ended"
             lines.append(line)
         return GateResponse(b"".join(lines)[:-1], int(line.split()[1]))
+
+
+def install_released_gate(root: Path, commit: str) -> GateHost:
+    """The gate of an earlier release, from Git's history. Skips the test in a clone without it."""
+    checkout = Path(__file__).parents[2]
+    command = ["git", "-c", f"safe.directory={checkout}", "archive", commit, "bot", "netdiag_demo"]
+    archive = subprocess.run(command, cwd=checkout, capture_output=True, check=False)
+    if archive.returncode:
+        pytest.skip(f"this clone does not have {commit}: {archive.stderr.decode()}")
+    with TemporaryDirectory() as source:
+        subprocess.run(["tar", "-x"], cwd=source, input=archive.stdout, check=True)
+        files = json.loads(subprocess.check_output([sys.executable, "-c", LIST_FILES, root], cwd=source))
+    host = GateHost(root, replaced=files)
+    for file in (root / "current").rglob("*"):
+        if file.is_file() and str(file.relative_to(root / "current")) not in files:
+            file.unlink()
+    return host

@@ -161,6 +161,15 @@ def test_the_card_names_the_units_that_restart_with_it(machine: Machine, netdiag
     assert [name for name in units if main_pid(machine, name) != pids_before[name]] == ["db", "api", "jobs"]
 
 
+def test_a_restart_is_stale_if_it_would_now_restart_another_unit(machine: Machine, netdiag: Netdiag) -> None:
+    add_unit(machine, "cache", "ExecStart=/bin/sleep infinity")
+    add_unit(machine, "search", "ExecStart=/bin/sleep infinity", "Requires=cache.service")
+    machine.sh("systemctl start cache")
+    assert propose_restart(netdiag, "cache").status == 0
+    machine.sh("systemctl start search")
+    assert netdiag.approve(netdiag.pending()[0]["change"])["state"] == "stale"
+
+
 @pytest.mark.parametrize(("settings", "kept"), [("", True), ('save ""', False), ('save ""\nappendonly yes', True)])
 def test_the_card_warns_if_redis_will_lose_its_data(
     machine: Machine, netdiag: Netdiag, settings: str, *, kept: bool

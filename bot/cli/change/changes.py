@@ -42,7 +42,7 @@ from bot.core.change.approval import (
 )
 from bot.core.change.policy import Policy
 from bot.core.change.sequence import overall_risk
-from bot.core.change.wording import describe_persistence
+from bot.core.change.wording import describe_persistence, describe_until_restart
 from bot.core.hosts.host import Host
 from bot.core.people import AccountStatus
 from bot.core.status.change import ChangeStatus, Records, change_status
@@ -318,6 +318,8 @@ def _report_result(
             out.print(indent_lines(Text(view.describe_effect(record))))
         if awaits_recheck(record):
             out.print(indent_lines(Text(f"recheck: {view.describe_recheck(record, terminal.today())}")))
+        if record.state is ChangeState.DONE and (restart_note := describe_until_restart(record.change)):
+            out.print(indent_lines(Text(f"note: {sanitize_text(restart_note, 600)}")))
         if record.state is ChangeState.DONE and (persistence_note := describe_persistence(record.change)):
             out.print(indent_lines(Text(f"not persistent: {sanitize_text(persistence_note, 600)}")))
         if record.state is ChangeState.PENDING and not refusal:

@@ -34,15 +34,18 @@ class Refused:
     reason: str
     final: bool = False
     """Whether no earlier step of the same fix can lift the refusal. A fix that needs this step is then not proposed."""
+    unread: bool = False
+    """Whether evidence is missing, so that another reading of the host may lift the refusal."""
 
 
 @dataclass(frozen=True, slots=True)
 class Action(Generic[P]):
     """One kind of change. `plan` is pure; it needs the probes in `reads`, and uses those in `may_read` if present.
 
-    An action that refuses to set certain states provides `evaluate_undo`, because a rollback could restore such a
-    state. It is called for every requested rollback with the change's parameters and plan: `precondition` describes the
-    state to be restored, and `inverse` has the commands. It returns why that state is refused, or None.
+    With approval, a rollback may restore any state that a change replaced. A plugin that must forbid this provides
+    `evaluate_undo`, which gets the change's parameters and plan: `precondition` describes the state to be restored, and
+    `inverse` has the commands. It returns why that state is refused, or None. It is called for the card, which then
+    offers no rollback, and for every requested rollback.
     """
 
     name: str
@@ -75,3 +78,5 @@ class Action(Generic[P]):
     """Returns a probe with parameters that reads the targets of these changes, such as the units that they name. Like
     `reads_late`, it runs only when this action is about to be proposed. It returns None if these changes need no probe,
     but never for an empty list, with which `netdiag doctor` asks for the probe."""
+    plan_for_older_gate: Callable[[P, Snapshot], Plan | Refused] | None = None
+    """Replaces `plan` on a host whose gate refuses that plan, because it was installed by an earlier release."""

@@ -69,9 +69,12 @@ class Undo(FrozenModel):
     done: str = _omit_if_empty()
     runs: Argv = _omit_if_empty(())
     readable: tuple[tuple[str, ...], ...] = _omit_if_empty(())
-    """These five are like those of `Plan`."""
+    until_restart: str = _omit_if_empty()
+    """These six are like those of `Plan`."""
     guards: tuple[HostCheck, ...] = _omit_if_empty(())
-    """Set by netdiag in a rollback, because rolling that back applies the original change again."""
+    replan: bool = _omit_if_empty(False)
+    side_effects: tuple[str, ...] = _omit_if_empty(())
+    """netdiag sets these three in a rollback, because rolling that back applies the original change again."""
 
 
 class Plan(FrozenModel):
@@ -136,6 +139,13 @@ class Plan(FrozenModel):
     readable: tuple[tuple[str, ...], ...] = _omit_if_empty(())
     """For each script among `steps` and `lasting`, in order: the lines that an operator would type instead, such as
     "kill -TERM 812". Every other command is always shown as it is."""
+    replan: bool = _omit_if_empty(False)
+    """Whether its safety depends on more than `precondition` reads. Just before the change, netdiag then reads the host
+    and plans again. The change is stale if that is refused, has a higher risk, or has a new side effect."""
+    side_effects: tuple[str, ...] = _omit_if_empty(())
+    """For `replan`: what else the card says that the change affects, as in "systemd also restarts shop.service"."""
+    until_restart: str = _omit_if_empty()
+    """What stays as it is until a restart, as a sentence. The card and the result show it, unless a restart follows."""
 
     @property
     def old_state(self) -> tuple[HostCheck, ...]:
@@ -250,6 +260,8 @@ class Change(FrozenModel):
     """The ID of the change whose approval covers this one."""
     target: str = _omit_if_empty()
     """The group or pattern that selected this host and `others`, as it was typed."""
+    rollback_refusal: str = _omit_if_empty()
+    """Why a request for its rollback would be refused. The host still rolls it back if it fails."""
 
     def canonical_json(self) -> bytes:
         document = self.model_dump(mode="json", by_alias=True)

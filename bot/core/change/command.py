@@ -13,6 +13,8 @@ NAME = "[A-Za-z0-9_][A-Za-z0-9_.@-]*"
 ADDRESS = "[0-9]+[.][0-9.]+|[0-9a-fA-F]*:[0-9a-fA-F:.]*"
 SECRET_SYSCTL_PATTERN = "secret|_key$"  # noqa: S105 - not a secret
 """Matches the sysctls that hold secrets."""
+UNCHANGED = "="
+"""In `Command.values`, stands for a value that the command leaves as it is. Any pattern of a rule allows it."""
 PLACEHOLDER = re.compile(r"<(?:([a-z-]+):)?([a-z]+(?:\.\.\.)?)>")
 
 

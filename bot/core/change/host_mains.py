@@ -21,6 +21,8 @@ APPLY += read_script(__name__, "host_apply.sh")
 
 CONFIRM = read_script(__name__, "host_confirm.sh")
 
+PRECHECK = read_script(__name__, "host_precheck.sh")
+
 INQUIRE = read_script(__name__, "host_inquire.sh")
 
 AUTO_ROLLBACK = read_script(__name__, "host_rollback.sh")

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from bot.core.change.change import Argv, Change, CompareMode, HostCheck, Plan
 from bot.core.change.host_functions import FUNCTIONS, compose_functions
-from bot.core.change.host_mains import APPLY, AUTO_ROLLBACK, CONFIRM, INQUIRE
+from bot.core.change.host_mains import APPLY, AUTO_ROLLBACK, CONFIRM, INQUIRE, PRECHECK
 from bot.core.change.host_tools import ROLLBACK_TOOL
 
 MAX_SKEW_SECONDS = 30
@@ -69,6 +69,13 @@ def compose_apply_program(change: Change, *, nonce: str, now: int, layout: HostL
     )
 
 
+def compose_precheck_program(change: Change, *, nonce: str, layout: HostLayout = DEFAULT_LAYOUT) -> str:
+    """The read-only program that reports whether the preconditions of `change` hold now."""
+    return _compose_program(
+        change, nonce, layout, _define_check_function("PRE", "pre", change.plan.precondition), PRECHECK
+    )
+
+
 def compose_confirm_program(change: Change, *, nonce: str, layout: HostLayout = DEFAULT_LAYOUT) -> str:
     """The program that cancels the automatic rollback, and only then runs `Plan.lasting`.
 
@@ -119,6 +126,7 @@ def list_library_files(layout: HostLayout) -> Mapping[str, str]:
     return {
         "change": f"{_define_layout(layout)}\n{FUNCTIONS}",
         "apply": f"{_DEADLINE_ASSIGNMENTS}\n{APPLY}",
+        "precheck": PRECHECK,
         "confirm": CONFIRM,
         "inquire": INQUIRE,
         "rollback": f'{AUTO_ROLLBACK}main "$@"\n',

@@ -25,6 +25,11 @@ class CheckResult:
     explanation: str = field(default="", compare=False)
     """If it failed: what that means, as a sentence."""
 
+    @property
+    def disproves(self) -> bool:
+        """Whether it failed because of the host's state, and not because it timed out or could not start."""
+        return not self.passed and self.status < _FIRST_SHELL_STATUS
+
 
 @dataclass(frozen=True, slots=True)
 class Applied:
@@ -41,6 +46,11 @@ class Stale:
     """
 
     check_results: tuple[CheckResult, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Ready:
+    """The answer to a precheck if all preconditions hold. Otherwise it is `Stale`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,6 +132,7 @@ class NoResponse:
 HostResponse = (
     Applied
     | Stale
+    | Ready
     | RefusedOnHost
     | FailedOnHost
     | InProgress
@@ -139,6 +150,7 @@ _EXIT_STATUS_BY_RESULT = {
     "applied": 0,
     "confirmed": 0,
     "told": 0,
+    "ready": 0,
     "stale": 10,
     "refused": 11,
     "seen": 12,
@@ -214,6 +226,8 @@ def _interpret_lines(lines: list[list[str]], status: int, plan: Plan) -> HostRes
             )
         case "stale":
             return Stale(precondition_results)
+        case "ready":
+            return Ready()
         case "refused":
             # Without od the host can say that something is missing, but not what.
             return RefusedOnHost(result_args[0], _decode_hex(result_args[1]) or "this host has no od command")

@@ -139,6 +139,14 @@ def describe_persistence(change: Change) -> str:
     return " ".join(dict.fromkeys(step.plan.keep for step in list_steps(change) if step.plan.keep))
 
 
+def describe_until_restart(change: Change) -> str:
+    """What the change does not affect until a restart. "" if the same approval covers a restart."""
+    steps = list_steps(change)
+    if any(step.action.endswith(".restart") for step in steps):
+        return ""
+    return " ".join(dict.fromkeys(step.plan.until_restart for step in steps if step.plan.until_restart))
+
+
 def describe_failure(change: Change) -> str:
     if not change.later:
         return ""
@@ -157,13 +165,17 @@ def describe_undo(change: Change) -> str:
     """The rollback of all steps: "somaxconn 4096 → 128, then reload shop". "" if it is irreversible."""
     plans = [step.plan for step in reversed(list_steps(change)) if step.plan.inverse]
     undo_titles = [(plan.undo.title or plan.undo.summary) if plan.undo else "possible" for plan in plans]
-    if undo_titles:
-        return ", then ".join((*undo_titles, *(step.plan.title for step in list_repeated_steps(change))))
-    return ""
+    if not undo_titles:
+        return ""
+    if change.rollback_refusal:
+        return f"only if the change fails. It cannot be rolled back on request: {change.rollback_refusal}"
+    return ", then ".join((*undo_titles, *(step.plan.title for step in list_repeated_steps(change))))
 
 
 def describe_reversibility(change: Change) -> str:
     """Completes a sentence whose subject is the change."""
+    if change.rollback_refusal:
+        return "is rolled back only if it fails"
     if is_reversible(change):
         return "can be rolled back"
     if describe_undo(change):

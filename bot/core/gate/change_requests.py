@@ -13,13 +13,13 @@ from bot.core.gate.table import command_id
 
 
 def format_change_request(
-    verb: Literal["check", "apply", "confirm", "inquire"],
+    verb: Literal["check", "precheck", "apply", "confirm", "inquire"],
     change: Change,
     actions: Mapping[str, Action[Any]],
     nonce: str = "0",
     now: int = 0,
 ) -> str:
-    """A request about a change. "check" only asks whether the host's limits allow it."""
+    """A request about a change. "check" asks whether the limits allow it, and "precheck" tests its preconditions."""
     times = (now, host_program.step_timeout(change.plan), change.confirm_within)
     header = (verb, nonce, change.id, change.reverts or "", *map(str, times))
     if guards := host_program.format_guards(change.plan):

@@ -130,14 +130,17 @@ function find_missing_rule(action, pid, subject, partial, min_patterns,   word_c
     if (pattern_count > word_count && !partial) continue
     if (min_patterns && pattern_count < min_patterns) continue
     # The loop stops at the first word that its pattern rejects.
-    for (k = 1; k <= pattern_count && k <= word_count && matches_all(word[k], rule[k + 3]); k++) continue
+    for (k = 1; k <= pattern_count && k <= word_count && (word[k] == UNCHANGED || matches_all(word[k], rule[k + 3]));
+        k++) {
+      continue
+    }
     if (k > pattern_count || k > word_count) return ""
   }
   subject = "allow " action
   if (action != "read") subject = subject (pid == "0" ? " host" : " anywhere")
   for (k = 1; k <= word_count; k++) {
     gsub(/ /, ",", word[k])
-    subject = subject " " word[k]
+    subject = subject " " (word[k] == UNCHANGED ? "*" : word[k])
   }
   return limits " needs the line `" subject "`"
 }
@@ -326,6 +329,8 @@ function add_record(record,   word_count, word, kind, is_check, field_count, sha
   }
   gsub(/ /, "|", target_template)
   gsub(/ /, "|", value_template)
+  # No request can contain this character, so only the table can say that a value stays as it is.
+  if (value_template ~ /^(=|<[a-z]+>)([|](=|<[a-z]+>))*$/) gsub(/=/, UNCHANGED, value_template)
   target = fill_template(target_template, "limit")
   subject = target (target_template != "" && value_template != "" ? "|" : "") fill_template(value_template, "limit")
   if (role != "read") {
@@ -335,7 +340,7 @@ function add_record(record,   word_count, word, kind, is_check, field_count, sha
     proven = kind == "undo" && proof != "" &&
       (pid, flatten(fill_template(proof, "argv")), flatten(fill_template(proof_output, "argv"))) in PROVEN
     if (proven) PROOFS = PROOFS "proven" substr(record, 5) "\n"
-    if (proven || kind == "step" && (substr(record, 5)) in RESTORES && !UNCHECKED) {
+    if (proven || kind == "step" && name_namespace(record, ENTERED) in RESTORES && !UNCHECKED) {
       reason = find_missing_rule(action, TARGET_PID, target, 1)
     }
     # A script needs no rule: its declaration is the permission.
@@ -345,6 +350,7 @@ function add_record(record,   word_count, word, kind, is_check, field_count, sha
     if (target_template ~ /<table><type>/ && ARGUMENT["table"] != "" && ARGUMENT["type"] != "") {
       deny("a rule has a table or a type, not both")
     }
+    gsub(UNCHANGED, "=", subject)
     SUMMARY = SUMMARY flatten((kind == "step" ? "" : kind) " " action " pid=" pid " " subject)
     SUMMARY = SUMMARY " (" flatten(fill_template(template, "argv")) ")\n"
     if (kind == "step") CHANGES = 1
@@ -383,8 +389,49 @@ function read_ledger_entry(id, record,   file, state, line, n) {
   return state
 }
 
+# Returns the template of a record's command.
+function find_template(id,   shape) {
+  return id in COMMAND && split(COMMAND[id], shape, "\t") >= 6 ? shape[6] : ""
+}
+
+# Fills `namespaces` with the network namespace that a plan's preconditions require of each pid.
+function list_namespaces(plan, namespaces,   k, word) {
+  for (k = 1; k <= plan[0]; k++) {
+    if (split(plan[k], word, "|") == 6 && word[1] == "pre" && word[4] ~ /^[1-9][0-9]*$/ && word[5] == "equals" &&
+        word[6] ~ /^net:/ && find_template(word[2]) == "readlink|/proc/<pid>/ns/net") {
+      namespaces[word[4]] = word[6]
+    }
+  }
+}
+
+# Returns a record without its kind, and with the namespace that it enters in place of the pid.
+function name_namespace(record, namespaces,   word_count, word, k, text) {
+  word_count = split(record, word, "|")
+  if (word_count >= 3 && word[3] in namespaces) word[3] = namespaces[word[3]]
+  for (k = 2; k <= word_count; k++) text = text "|" word[k]
+  return text
+}
+
+# Sets RESTORES to the commands that undo a confirmed change, and UNCHECKED unless `plan` first checks that the change
+# is still in effect. It may enter the same namespace through another process, because the first may have exited.
+function load_reverted_plan(reverted_plan, plan,   namespaces, checks, k, word) {
+  split("", namespaces)
+  list_namespaces(reverted_plan, namespaces)
+  list_namespaces(plan, ENTERED)
+  for (k = 1; k <= plan[0]; k++) {
+    if (plan[k] ~ /^pre\|/) checks[name_namespace(plan[k], ENTERED)] = 1
+  }
+  for (k = 1; k <= reverted_plan[0]; k++) {
+    split(reverted_plan[k], word, "|")
+    if (word[1] == "proven") RESTORES[name_namespace(reverted_plan[k], namespaces)] = 1
+    if (word[1] != "post") continue
+    if (find_template(word[2]) ~ /[|]\/proc\/<pid>\/(ns\/net|stat)$/ && word[4] in namespaces) continue
+    if (!(name_namespace(reverted_plan[k], namespaces) in checks)) UNCHECKED = 1
+  }
+}
+
 # Returns the shell code that checks, applies, confirms or inquires about the change in RECORD.
-function compose_change(verb,   id, plan, state, reverted_plan, k, text, checks) {
+function compose_change(verb,   id, plan, state, reverted_plan, k, text) {
   # HEAD has the verb, nonce, change ID, ID of the reverted change, bot's time, step timeout, confirmation time and
   # the positions of the guards, which releases before 0.5.0 neither send nor read.
   id = require_type(HEAD[3], ID, "change ID")
@@ -400,22 +447,16 @@ function compose_change(verb,   id, plan, state, reverted_plan, k, text, checks)
     plan[0]-- # the ledger lists the proven undo records again, at the end
   }
   if (plan[0] > 100) refuse("too many records")
-  for (k = 1; k <= plan[0]; k++) {
-    text = text plan[k] "\n"
-    checks[plan[k]] = 1
-  }
+  for (k = 1; k <= plan[0]; k++) text = text plan[k] "\n"
   if (require_type(HEAD[4], "(" ID ")?", "change ID") != "" &&
       read_ledger_entry(HEAD[4], reverted_plan) == "confirmed") {
-    for (k = 1; k <= reverted_plan[0]; k++) {
-      if (reverted_plan[k] ~ /^proven\|/) RESTORES[substr(reverted_plan[k], 7)] = 1
-      if (reverted_plan[k] ~ /^post\|/ && !(("pre" substr(reverted_plan[k], 5)) in checks)) UNCHECKED = 1
-    }
+    load_reverted_plan(reverted_plan, plan)
   }
   for (k = 1; k <= plan[0]; k++) add_record(plan[k])
   deny(READ_DENIED)
   deny(CHANGES ? "" : "the request changes nothing")
-  if (DENIED != "" && verb ~ /^(check|apply)$/) refuse(DENIED)
-  if (SCRIPT_CALLS != "" && verb ~ /^(check|apply)$/) SCRIPT_CALLS = ". \"$DIR/current/runbooks\"\n" SCRIPT_CALLS
+  if (DENIED != "" && verb ~ /^(check|precheck|apply)$/) refuse(DENIED)
+  if (SCRIPT_CALLS != "" && verb ~ /^(check|precheck|apply)$/) SCRIPT_CALLS = ". \"$DIR/current/runbooks\"\n" SCRIPT_CALLS
   else SCRIPT_CALLS = ""
   if (verb == "check") return SCRIPT_CALLS "gate_check_ledger"
   if (DENIED != "") BODY["lasting"] = ""
@@ -458,6 +499,8 @@ NR == 1 { OWNED = $0 == "owned" }
 NR == 2 { REQUEST = $0 }
 END {
   if (NR < 2) exit 1
+  split("", ENTERED)
+  UNCHANGED = "\001"
   NUMBER = "0|[1-9][0-9]*"
   RANGE = "^[0-9]+[.][.][0-9]+$"
   ID = "[A-Za-z0-9][A-Za-z0-9-]*"
@@ -487,7 +530,7 @@ END {
     }
   } else if (HEAD[1] == "describe") {
     code = describe()
-  } else if (HEAD[1] !~ /^(visit|check|apply|confirm|inquire)$/) {
+  } else if (HEAD[1] !~ /^(visit|check|precheck|apply|confirm|inquire)$/) {
     refuse("unknown verb: " substr(HEAD[1], 1, 60))
   } else if (LIMITS_ERROR != "") {
     refuse(LIMITS_ERROR)

@@ -1,7 +1,7 @@
 """Applies one approved change to its host, at most once.
 
-    claim -> check the host's identity -> recheck the approval and store the intent -> send once
-    -> read the answer -> confirm over a new connection -> settle
+    claim -> check the host's identity -> plan again -> recheck the approval and store the intent
+    -> send once -> read the answer -> confirm over a new connection -> settle
 
 Nothing is sent before the intent is stored, and nothing is ever sent again. If an answer is lost, the outcome is
 UNKNOWN and is settled later by reading the host (`bot.engine.change.reconcile`). Every other result is a stored state.
@@ -22,6 +22,7 @@ from bot.core.gate.requests import format_script_request, read_refusal
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.timestamps import parse_timestamp
 from bot.engine.change.context import ChangeContext
+from bot.engine.change.replan import find_new_objection
 from bot.engine.ports.hosts import SLOW_LOGIN_SECONDS, ProgramOutput
 from bot.engine.ports.store import StoreUnavailable
 
@@ -29,6 +30,7 @@ MAX_CONFIRM_ATTEMPTS = 4
 LAST_ATTEMPT_SECONDS = 5.0
 """Seconds for the last attempt to confirm a change over a new connection."""
 HELLO_TIMEOUT_SECONDS = 20.0
+HOST_CHANGED = "the host had changed, so nothing was written"
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,13 +75,13 @@ async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord |
 
 async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
     change = record.change
-    identity_problem = await _check_host_identity(context, host, change)
-    if isinstance(identity_problem, str):
-        return await _release_change(context, record, identity_problem)
+    obstacle = await _check_host_identity(context, host, change) or await _check_safety(context, host, change)
+    if isinstance(obstacle, str):
+        return await _release_change(context, record, obstacle)
     intent_result = await _write_intent(context, record, host)
     if isinstance(intent_result, Postponed) or intent_result.state is not ChangeState.INTENT:
         return intent_result
-    abort_outcome = identity_problem or await _check_kill_switch(context)
+    abort_outcome = obstacle or await _check_kill_switch(context)
     if abort_outcome:
         return await store_outcome(context, intent_result, abort_outcome)
     nonce = context.clock.token()
@@ -158,6 +160,16 @@ async def _check_host_identity(context: ChangeContext, host: Host, change: Chang
     return None
 
 
+async def _check_safety(context: ChangeContext, host: Host, change: Change) -> str | ChangeOutcome | None:
+    """None if the change is still safe, a reason if it should be retried later, or the outcome if it is not."""
+    objection = await find_new_objection(context, host, change)
+    if objection is None:
+        return None
+    if objection.unread:
+        return f"netdiag could not check that the change is still safe: {objection.reason}"
+    return ChangeOutcome(ChangeState.STALE, f"{HOST_CHANGED}: {objection.reason}")
+
+
 async def _release_change(context: ChangeContext, record: ChangeRecord, reason: str) -> ChangeRecord | Postponed:
     message = f"{reason}; nothing was sent; retrying until {record.change.expires}"
     release_decision = await context.store.transact(
@@ -228,7 +240,7 @@ def _evaluate_answer(answer: host_response.HostResponse, change: Change, *, conf
             if change.plan.runs:
                 cause = SCRIPT_CHANGED
             else:
-                cause = "the host had changed, so nothing was written"
+                cause = HOST_CHANGED
             return ChangeOutcome(ChangeState.STALE, f"{cause}: {explanation}", to_readback(checks))
         case host_response.RefusedOnHost(code, reason) if not confirming:
             return ChangeOutcome(ChangeState.FAILED, f"the host refused the change: {reason}", data={"code": code})

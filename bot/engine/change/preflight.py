@@ -8,8 +8,10 @@ from typing import Any
 from pydantic import ValidationError
 
 from bot.core.change.action import Action
-from bot.core.change.change import Change
+from bot.core.change.change import Change, HostCheck
 from bot.core.change.host_preflight import LogoutBehavior, compose_preflight_program, parse_preflight
+from bot.core.change.host_program import MAX_RESPONSE_BYTES, compose_precheck_program
+from bot.core.change.host_response import CheckResult, InquiryResponse, Stale, explain_failed_checks, parse_response
 from bot.core.change.host_session import EXCLUDE_USER_ADVICE, KILLED_AT_LOGOUT
 from bot.core.change.host_tools import describe_tools, list_needed_tools
 from bot.core.change.sequence import follow_chain, list_steps
@@ -64,9 +66,11 @@ def _add_visit(snapshot: Snapshot, probe_names: Sequence[str], visit: VisitResul
     return replace(snapshot, outcomes={**outcomes, **snapshot.outcomes})
 
 
-async def _run_check(context: ChangeContext, host: Host, program: str) -> ProgramOutput | HostFailure:
+async def _run_check(
+    context: ChangeContext, host: Host, program: str, max_bytes: int = _MAX_OUTPUT_BYTES
+) -> ProgramOutput | HostFailure:
     return await context.shell.run(
-        host, program, deadline=QUEUE_SECONDS + TIMEOUT_SECONDS, max_bytes=_MAX_OUTPUT_BYTES, silence=TIMEOUT_SECONDS
+        host, program, deadline=QUEUE_SECONDS + TIMEOUT_SECONDS, max_bytes=max_bytes, silence=TIMEOUT_SECONDS
     )
 
 
@@ -103,4 +107,45 @@ async def find_preflight_error(context: ChangeContext, host: Host, change: Chang
         return f"this change needs tools that are not installed on {host.name}: {describe_tools(preflight.missing)}"
     if preflight.at_logout is LogoutBehavior.KILLED and any(plan.inverse for plan in plans):
         return f"{KILLED_AT_LOGOUT}. On {host.name}, {EXCLUDE_USER_ADVICE.format(user=preflight.user)}"
+    if reason := await find_failed_precondition(context, host, change):
+        return f"this change cannot run on {host.name}: {reason}"
     return None
+
+
+async def find_failed_precondition(
+    context: ChangeContext, host: Host, change: Change, reverted: Change | None = None
+) -> str | None:
+    """Why the change would be stale if it ran now. Without an answer it is None: the host tests again when it runs.
+
+    `reverted` is the stored change that it rolls back.
+    """
+    nonce = context.clock.token()
+    if host.uses_gate:
+        program = format_change_request("precheck", change, context.actions, nonce)
+    else:
+        program = compose_precheck_program(change, nonce=nonce, layout=context.layout)
+    output = await _run_check(context, host, program, MAX_RESPONSE_BYTES)
+    if isinstance(output, HostFailure):
+        return None
+    if output.host_key != change.host_key:
+        return f"its host key was {change.host_key} and is now {output.host_key}, so it may be another host"
+    if reverted and read_refusal(output.stdout, output.status):
+        results = await _read_verification(context, host, reverted, change.plan.precondition)
+    else:
+        response = parse_response(output.stdout, output.status, nonce, change.plan)
+        results = response.check_results if isinstance(response, Stale) else ()
+    return explain_failed_checks(result for result in results if result.disproves) or None
+
+
+async def _read_verification(
+    context: ChangeContext, host: Host, applied: Change, wanted: Sequence[HostCheck]
+) -> Sequence[CheckResult]:
+    """A gate before 0.5.0 has no precheck. An inquiry about an applied change tests its rollback's preconditions."""
+    nonce = context.clock.token()
+    request = format_change_request("inquire", applied, context.actions, nonce)
+    output = await _run_check(context, host, request, MAX_RESPONSE_BYTES)
+    if isinstance(output, HostFailure):
+        return ()
+    response = parse_response(output.stdout, output.status, nonce, applied.plan)
+    results = response.after if isinstance(response, InquiryResponse) else ()
+    return [result for check, result in zip(applied.plan.verify, results, strict=False) if check in wanted]

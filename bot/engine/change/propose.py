@@ -29,6 +29,7 @@ from bot.core.change.sequence import (
     overall_risk,
 )
 from bot.core.errors import ConfigError, suggest_name
+from bot.core.gate.requests import REINSTALL_ADVICE
 from bot.core.hosts.host import Host
 from bot.core.people import Actor
 from bot.core.report.report import Finding, Offer, Proposal, Risk, Severity
@@ -36,6 +37,7 @@ from bot.core.timestamps import format_timestamp
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.preflight import add_planning_facts, find_preflight_error
+from bot.engine.change.rollback_promise import note_rollback_refusal
 from bot.engine.ports import value_kinds
 from bot.engine.ports.store import StoreUnavailable
 
@@ -84,7 +86,16 @@ async def draft_change(context: ChangeContext, request: ProposalRequest) -> Chan
     request = replace(
         request, snapshot=await add_planning_facts(context, request.host, request.offer, request.snapshot)
     )
-    plan = plan_offer(context, request.offer, request.snapshot)
+    draft = await _draft_from_plan(context, request, plan_offer(context, request.offer, request.snapshot))
+    action = context.actions.get(request.offer.action)
+    is_gate_outdated = isinstance(draft, Proposal) and draft.commands and REINSTALL_ADVICE in (draft.refused or "")
+    if is_gate_outdated and action and action.plan_for_older_gate:
+        params = action.params.model_validate(dict(request.offer.params))
+        return await _draft_from_plan(context, request, action.plan_for_older_gate(params, request.snapshot))
+    return draft
+
+
+async def _draft_from_plan(context: ChangeContext, request: ProposalRequest, plan: Plan | Refused) -> Change | Proposal:
     if isinstance(plan, Refused):
         return refused_proposal(request, plan.reason)
     if reason := _explain_read_only(context, request.host):
@@ -94,6 +105,7 @@ async def draft_change(context: ChangeContext, request: ProposalRequest) -> Chan
         draft = _add_later_steps(context, request, _build_draft(context, request, plan, conditions.policy), conditions)
         if isinstance(draft, Refused):
             return refused_proposal(request, draft.reason, plan)
+        draft = note_rollback_refusal(context, draft, conditions)
         preflight_error = None if request.hold_reason else await find_preflight_error(context, request.host, draft)
     except (ConfigError, StoreUnavailable, ValueError) as error:
         return refused_proposal(request, str(error), plan)

@@ -22,7 +22,7 @@ from bot.core.errors import RequestError
 from bot.core.gate.change_requests import format_change_request
 from bot.core.hosts.host import HostFailure
 from bot.core.timestamps import parse_timestamp
-from bot.engine.change.apply import confirm_change, format_readings, interpret_output, to_readback
+from bot.engine.change.apply import HOST_CHANGED, confirm_change, format_readings, interpret_output, to_readback
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.effect import verify_effect
 
@@ -143,7 +143,7 @@ def settle_outcome(answer: host_response.InquiryResponse) -> ChangeOutcome | Sti
             return ChangeOutcome(ChangeState.FAILED, f"the host never started it and no longer can{detail}", readback)
         case "stale":
             explanation = host_response.explain_failed_checks(answer.before)
-            message = ": ".join(filter(None, ("the host had changed, so nothing was written", explanation)))
+            message = ": ".join(filter(None, (HOST_CHANGED, explanation)))
             return ChangeOutcome(ChangeState.STALE, message, readback)
         case "reverted":
             return ChangeOutcome(ChangeState.REVERTED, "not confirmed in time, so the host rolled it back", readback)

@@ -1,8 +1,6 @@
 """Proposes the rollback of an applied change, as a separate change with its own approval."""
 
-from collections.abc import Iterator, Sequence
-
-from pydantic import ValidationError
+from collections.abc import Callable, Iterator, Sequence
 
 from bot.core.change.action import Refused
 from bot.core.change.approval import FINAL_STATES, ChangeRecord, ChangeState, required_approval
@@ -13,12 +11,17 @@ from bot.core.change.sequence import list_repeated_steps
 from bot.core.change.traffic import TRAFFIC_COMMAND
 from bot.core.change.wording import format_step_name
 from bot.core.errors import RequestError
+from bot.core.hosts.host import Host
 from bot.core.people import AccountStatus
 from bot.core.report.report import Offer
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.preflight import add_planning_facts, find_gate_refusal
-from bot.engine.change.propose import new_change_id, plan_offer, submit_change
+from bot.engine.change.namespace_entry import enters_namespace, reenter_namespace
+from bot.engine.change.preflight import find_failed_precondition, find_gate_refusal
+from bot.engine.change.propose import new_change_id, submit_change
+from bot.engine.change.replan import plan_again
+from bot.engine.change.rollback_promise import explain_unsafe_rollback, note_rollback_refusal
+from bot.probes.netns import NetnsFacts
 
 
 async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], account: AccountStatus) -> str:
@@ -48,53 +51,59 @@ async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], 
         raise RequestError(f"{first_step.id} cannot be rolled back: {first_step.plan.summary} is irreversible")
     if reason := explain_unsafe_rollbacks(context, applied_steps):
         raise RequestError(f"{first_step.id} cannot be rolled back: {reason}")
-    conditions = await context.read_conditions(context.host(first_step.host))
+    host = context.host(first_step.host)
+    conditions = await context.read_conditions(host)
     requester = find_person(conditions.policy, account.actor) or account.actor.key
     new_ids = iter(lambda: new_change_id(context), "")  # endless, because an ID is never empty
-    draft = build_rollback(applied_steps, new_ids, context.clock.token(), requester, conditions.policy.version)
-    later_steps = tuple([await _replan_step(context, first_step.host, step) for step in draft.later])
+    nonce = context.clock.token()
+    draft = await _draft_possible_rollback(
+        context,
+        host,
+        applied_steps,
+        lambda changes: build_rollback(changes, new_ids, nonce, requester, conditions.policy.version),
+    )
+    if isinstance(draft, Refused):
+        raise RequestError(f"{first_step.id} cannot be rolled back: {draft.reason}")
+    later_steps = tuple([await _replan_step(context, host, step) for step in draft.later])
     draft = draft.model_copy(update={"later": later_steps})
     if isinstance(required_approval(draft, conditions), PolicyDenial):
         draft = draft.model_copy(update={"later": ()})
-    if reason := await find_gate_refusal(context, context.host(first_step.host), draft):
-        raise RequestError(f"{first_step.id} cannot be reverted: {reason}")
+    if reason := await find_gate_refusal(context, host, draft):
+        raise RequestError(f"{first_step.id} cannot be rolled back: {reason}")
+    draft = note_rollback_refusal(context, draft, conditions)
     proposal = await submit_change(context, draft, account.actor, run=steps[0].run, finding=None)
     if proposal.refused is not None:
         raise RequestError(f"{first_step.id} cannot be rolled back: {proposal.refused}")
     return proposal.change
 
 
-async def _replan_step(context: ChangeContext, host: str, step: LaterStep) -> LaterStep:
+async def _draft_possible_rollback(
+    context: ChangeContext, host: Host, applied: Sequence[Change], build: Callable[[Sequence[Change]], Change]
+) -> Change | Refused:
+    """The rollback, unless it could only end stale."""
+    draft = build(applied)
+    reverted = next(step for step in applied if step.id == draft.reverts)
+    reason = await find_failed_precondition(context, host, draft, reverted)
+    if reason and enters_namespace(reverted.plan):
+        visit = await context.observer.quick_visit(host, ["netns"])
+        facts = visit.facts("netns") if isinstance(visit, Snapshot) else None
+        if isinstance(facts, NetnsFacts):
+            draft = build([step.model_copy(update={"plan": reenter_namespace(step.plan, facts)}) for step in applied])
+            reason = await find_failed_precondition(context, host, draft, reverted)
+    return Refused(reason) if reason else draft
+
+
+async def _replan_step(context: ChangeContext, host: Host, step: LaterStep) -> LaterStep:
     """Replan a repeated step from the host's current state: the service may have been restarted since."""
-    action = context.actions.get(step.action)
-    if not step.again or action is None:
+    if not step.again:
         return step
-    visit = await context.observer.quick_visit(context.host(host), [*action.reads, *action.may_read])
-    offer = Offer(action=step.action, params=step.with_)
-    if not isinstance(visit, Snapshot):
-        return step
-    plan = plan_offer(context, offer, await add_planning_facts(context, context.host(host), offer, visit))
+    plan = await plan_again(context, host, Offer(action=step.action, params=step.with_))
     return step.model_copy(update={"plan": plan}) if isinstance(plan, Plan) else step
 
 
 def explain_unsafe_rollbacks(context: ChangeContext, applied: Sequence[Change]) -> str | None:
     reasons = (explain_unsafe_rollback(context, step) for step in applied if step.plan.inverse)
     return next(filter(None, reasons), None)
-
-
-def explain_unsafe_rollback(context: ChangeContext, change: Change) -> str | None:
-    """Why the previous state must not be restored, or None. The action decides (`Action.evaluate_undo`)."""
-    action = context.actions.get(change.action)
-    if action is None:
-        return f'action "{change.action}" no longer exists, so the old state cannot be validated'
-    if action.evaluate_undo is None:
-        return None
-    try:
-        params = action.params.model_validate(dict(change.with_))
-    except ValidationError as error:
-        return f"{change.action} no longer accepts its parameters: {error.errors()[0]['msg']}"
-    refusal = action.evaluate_undo(params, change.plan)
-    return refusal.reason if isinstance(refusal, Refused) else None
 
 
 def inverse_change(change: Change, new_id: str, nonce: str, requester: str, policy_version: str) -> Change:
@@ -118,11 +127,14 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
         done=undo.done,
         runs=undo.runs,
         readable=undo.readable,
+        until_restart=undo.until_restart,
         does=undo.does or f"Restores the state before change {change.id}.",
         impact=undo.impact,
         not_fixed=undo.not_fixed or "the problem that it fixed may return",
         takes=plan.takes,
         step_limit=plan.step_limit,
+        replan=undo.replan,
+        side_effects=undo.side_effects,
         undo=Undo(
             summary=summary,
             impact=plan.impact,
@@ -133,7 +145,10 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
             does=plan.does,
             runs=plan.runs,
             readable=plan.readable,
+            until_restart=plan.until_restart,
             guards=tuple(check for check in plan.precondition if check.guard),
+            replan=plan.replan,
+            side_effects=plan.side_effects,
         ),
     )
     return change.model_copy(
@@ -155,6 +170,7 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
             "steps": 0,
             "later": (),
             "keeps": False,
+            "rollback_refusal": "",
         }
     )
 

@@ -11,6 +11,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from rfc8785 import CanonicalizationError
 
+from bot.actions._sysctl_text import SOMAXCONN
+from bot.actions.sysctl_set import UNTIL_RESTART
 from bot.adapters.slack.outbound.change_cards import final_state_message
 from bot.adapters.slack.views.blocks import NOTIFICATION_MAX, Message
 from bot.adapters.slack.views.card_context import CardContext
@@ -28,7 +30,7 @@ from bot.adapters.slack.views.change_details import build_change_details, format
 from bot.adapters.slack.views.change_summary import build_change_summary
 from bot.blockkit import find_violations
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
-from bot.core.change.change import Change, HostCheck, Undo
+from bot.core.change.change import Change, HostCheck, LaterStep, Undo
 from tests import snapshots
 from tests.adapters.slack.cards import CARDS_FILE, CASES, CardCase, make_change, read_message, read_reply
 from tests.fakes.approval import build_change, make_pending_record, make_plan
@@ -275,6 +277,23 @@ def test_each_caveat_is_under_details_once_and_not_on_the_card() -> None:
     details = extract_text(build_change_summary(make_record(change), "token"))
     for caveat in (change.say, change.plan.not_fixed, change.plan.keep, "unreachable for 20 s"):
         assert (card.count(caveat), details.count(caveat)) == (0, 1), caveat
+
+
+@pytest.mark.parametrize("effect", [None, Effect.NOT_MEASURED, Effect.RESOLVED, Effect.PERSISTS, Effect.UNKNOWN])
+@pytest.mark.parametrize(("later_action", "count"), [("", 1), ("service.reload", 1), ("service.restart", 0)])
+def test_card_and_result_say_what_lasts_until_a_restart(effect: Effect | None, later_action: str, count: int) -> None:
+    note = UNTIL_RESTART[SOMAXCONN]
+    later = [LaterStep(change="c2", action=later_action, with_={}, plan=make_plan())] if later_action else []
+    change = build_change(plan=make_plan().model_copy(update={"until_restart": note}), later=later)
+    fields = {"state": ChangeState.DONE, "effect": effect, "effect_note": "measured"} if effect else {}
+    assert extract_text(build_change_card(make_record(change, **fields), "token", START).blocks).count(note) == count
+
+
+def test_a_rollback_that_would_be_refused_is_not_offered() -> None:
+    change = build_change(rollback_refusal="no policy rule allows it")
+    card = extract_text(build_change_card(make_record(change), "token", START).blocks)
+    assert "It cannot be rolled back on request: no policy rule allows it." in card
+    assert not available_buttons(make_record(change, state=ChangeState.DONE), START).revert
 
 
 def test_a_card_says_why_it_needs_approval_again() -> None:

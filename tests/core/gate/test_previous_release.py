@@ -1,11 +1,7 @@
 """The bot reads a host whose gate is still that of an earlier release. The gate's files come from Git's history."""
 
-import json
-import subprocess
-import sys
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
-from pathlib import Path
 
 import pytest
 
@@ -19,20 +15,13 @@ from bot.engine.diagnosis.observe import Observer
 from bot.engine.ports.hosts import ProgramOutput
 from bot.engine.show.read import TopicReader, count_host
 from bot.engine.show.topics import TOPICS
-from tests.fakes.gate import GateHost
+from tests.fakes.gate import GateHost, install_released_gate
 
 pytestmark = pytest.mark.needs("namespaces", "git", "ip", "ss")
 COMMITS = {"0.4.0": "517cfc4b", "0.3.0": "fa64b8e7"}
 HOST = Host(name="web-1", address="127.0.0.1", gate=True)
 PROBES = probes.catalog()
 OWN_HOST = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
-LIST_FILES = """
-import json, sys
-from bot.adapters.ssh.installer import list_files
-from bot.core.change.host_program import HostLayout
-root = sys.argv[1]
-json.dump(dict(list_files(root, f"{root}/limits", HostLayout(f"{root}/ledger", f"{root}/lock"))), sys.stdout)
-"""
 
 
 @dataclass
@@ -53,19 +42,7 @@ def release(request: pytest.FixtureRequest) -> str:
 
 @pytest.fixture(scope="module")
 def gate(release: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
-    checkout = Path(__file__).parents[3]
-    command = ["git", "-c", f"safe.directory={checkout}", "archive", COMMITS[release], "bot", "netdiag_demo"]
-    archive = subprocess.run(command, cwd=checkout, capture_output=True, check=False)
-    if archive.returncode:
-        pytest.skip(f"this clone does not have {COMMITS[release]}: {archive.stderr.decode()}")
-    source = tmp_path_factory.mktemp("release")
-    subprocess.run(["tar", "-x"], cwd=source, input=archive.stdout, check=True)
-    root = tmp_path_factory.mktemp("gate")
-    files = json.loads(subprocess.check_output([sys.executable, "-c", LIST_FILES, root], cwd=source))
-    host = GateHost(root, replaced=files)
-    for file in (root / "current/probes").iterdir():
-        if f"probes/{file.name}" not in files:
-            file.unlink()
+    host = install_released_gate(tmp_path_factory.mktemp("gate"), COMMITS[release])
     host.allow("allow read", "allow connect host 127.0.0.0/8")
     with host.serve([*OWN_HOST, "sh", "-c", 'ip link set lo up && exec "$@"', "sh"]):
         yield host

@@ -17,7 +17,8 @@ from bot.engine.change import worker
 from bot.engine.change.apply import Postponed, _write_intent, store_outcome
 from bot.engine.change.effect import verify_effect
 from bot.engine.change.propose import submit_change
-from bot.engine.change.revert import explain_unsafe_rollback, inverse_change, propose_revert
+from bot.engine.change.revert import inverse_change, propose_revert
+from bot.engine.change.rollback_promise import explain_unsafe_rollback
 from bot.engine.change.sequence import find_first_step
 from bot.engine.ports import value_kinds
 from tests.engine.change.seeded import FIXED_FIELDS, HOSTS, at, make_bot, seed

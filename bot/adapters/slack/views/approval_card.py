@@ -33,6 +33,7 @@ from bot.core.change.wording import (
     describe_change_hosts,
     describe_other_hosts,
     describe_steps,
+    describe_until_restart,
     format_step,
     group_by_hosts,
     list_hosts,
@@ -127,6 +128,7 @@ def _list_paragraphs(record: ChangeRecord) -> Iterator[tuple[str, Sequence[tuple
         yield "Script", [("", change.plan.does)]
     yield f"{overall_risk(change).capitalize()} risk", group_by_hosts(change, lambda outline: outline.impact)
     yield "Rollback", group_by_hosts(change, lambda outline: _describe_rollback(change, outline.rollback))
+    yield "Note", [("", describe_until_restart(change))]
     if describe_change_hosts(change) != ", ".join(list_hosts(change)):
         yield "Hosts", [("", describe_other_hosts(change))]
     yield "Needs approval again", [("", explain_lost_approval(record))]
@@ -135,6 +137,8 @@ def _list_paragraphs(record: ChangeRecord) -> Iterator[tuple[str, Sequence[tuple
 def _describe_rollback(change: Change, undo: str) -> str:
     if not undo:
         return "none"
+    if change.rollback_refusal:
+        return undo
     irreversible_titles = " and ".join(
         f"“{step.plan.title or step.plan.summary}”" for step in list_irreversible_steps(change)
     )

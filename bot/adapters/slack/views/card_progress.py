@@ -31,6 +31,7 @@ from bot.core.change.wording import (
     describe_persistence,
     describe_result,
     describe_steps,
+    describe_until_restart,
     format_step,
     format_step_name,
     label_steps,
@@ -72,6 +73,7 @@ class Wording:
 _WHY_LINE = ("Why", "{reason}.")
 _HOSTS_LINE = ("{count}", "{hosts}.")
 _UNFINISHED_LINE = (UNFINISHED, "{unfinished}.")
+_RESTART_LINE = ("Note", "{until_restart}.")
 _REQUESTER = (NotificationAudience.REQUESTER,)
 _REQUESTER_AND_VOTERS = (NotificationAudience.REQUESTER, NotificationAudience.VOTERS)
 
@@ -101,7 +103,7 @@ WORDINGS: Mapping[str, Wording] = {
     "rolling-out": Wording(("{all_hosts}: in progress",), (("Change", "{title}."), _HOSTS_LINE)),
     "incomplete": Wording(
         ("{all_hosts}: incomplete",),
-        (("Change", "{title}."), _HOSTS_LINE, ("Not persistent", "{keep}.")),
+        (("Change", "{title}."), _HOSTS_LINE, _RESTART_LINE, ("Not persistent", "{keep}.")),
         "Not every host was changed.",
         _REQUESTER_AND_VOTERS,
     ),
@@ -110,6 +112,7 @@ WORDINGS: Mapping[str, Wording] = {
         (
             ("Rechecked", "still fixed at {held}."),
             ("Not rechecked", "{recheck_error}."),
+            _RESTART_LINE,
             ("Not persistent", "{keep}."),
             _HOSTS_LINE,
         ),
@@ -119,7 +122,13 @@ WORDINGS: Mapping[str, Wording] = {
     ),
     "needs-next-step": Wording(
         ("{host}: {step} done, not fixed yet", "{host}: one step done, not fixed yet"),
-        (("Now", "{note}."), ("Next", "{next_title}. See its card below."), ("Not persistent", "{keep}."), _HOSTS_LINE),
+        (
+            ("Now", "{note}."),
+            _RESTART_LINE,
+            ("Next", "{next_title}. See its card below."),
+            ("Not persistent", "{keep}."),
+            _HOSTS_LINE,
+        ),
         "The next step needs approval.",
     ),
     "fixed-since": Wording(
@@ -127,7 +136,11 @@ WORDINGS: Mapping[str, Wording] = {
         (("Now", "{relief}."), ("Not persistent", "{keep}.")),
     ),
     "persists": Wording(
-        ("{host}: applied, but it did not help",), (("", "{outcome}."), _HOSTS_LINE), "", _REQUESTER, offers_rerun=True
+        ("{host}: applied, but it did not help",),
+        (("", "{outcome}."), _RESTART_LINE, _HOSTS_LINE),
+        "",
+        _REQUESTER,
+        offers_rerun=True,
     ),
     "recurred": Wording(
         ("{host}: the problem is back",),
@@ -145,13 +158,18 @@ WORDINGS: Mapping[str, Wording] = {
         offers_rerun=True,
     ),
     "effect-unknown": Wording(
-        ("{host}: applied, effect unknown",), (("Why", "{note}."), _HOSTS_LINE), "", _REQUESTER, offers_rerun=True
+        ("{host}: applied, effect unknown",),
+        (("Why", "{note}."), _RESTART_LINE, _HOSTS_LINE),
+        "",
+        _REQUESTER,
+        offers_rerun=True,
     ),
     "not-measured": Wording(
         ("{all_hosts}: change applied",),
         (
             ("Change", "{result}."),
             ("", "{does}."),
+            _RESTART_LINE,
             ("Verification", "{proof}. Its effect was not measured."),
             _UNFINISHED_LINE,
             ("Not persistent", "{keep}."),
@@ -160,7 +178,7 @@ WORDINGS: Mapping[str, Wording] = {
         "It was read back from the host.",
         _REQUESTER,
     ),
-    "undo-done": Wording(("{host}: rollback complete",), (("Change", "{result}."),)),
+    "undo-done": Wording(("{host}: rollback complete",), (("Change", "{result}."), _RESTART_LINE)),
     "undo-unfinished": Wording(
         ("{host}: the rollback is incomplete",), (_UNFINISHED_LINE,), "Check the host.", _REQUESTER_AND_VOTERS
     ),
@@ -350,6 +368,7 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
         "unnamed_result": "" if context.named_in_parent else describe_result(change),
         "does": describe_benefit(change),
         "because": "" if change.reverts else change.because or change.reason,
+        "until_restart": describe_until_restart(change),
         "keep": describe_persistence(change),
         "proof": "the script succeeded" if change.plan.runs else "read back from the host",
         "all_hosts": describe_change_hosts(change).strip() or "the host",

@@ -73,7 +73,7 @@ def available_buttons(record: ChangeRecord, now: datetime, halted: str = "") -> 
     if phase in NOT_STARTED:
         return CardButtons(approve=phase is Phase.PENDING and not halted, deny=True)
     is_applied = record.state is ChangeState.DONE and phase not in (Phase.RUNNING_NEXT_STEP, Phase.ROLLED_BACK)
-    return CardButtons(revert=is_applied and bool(describe_undo(record.change)))
+    return CardButtons(revert=is_applied and bool(describe_undo(record.change)) and not record.change.rollback_refusal)
 
 
 def build_change_card(record: ChangeRecord, token: str, now: datetime | CardContext) -> Message:

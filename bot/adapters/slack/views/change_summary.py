@@ -99,7 +99,7 @@ def _list_safeguards(step: Change, full_change: Change) -> Iterator[Element]:
     yield from _labeled_lines("Checked after", _name_checks(verifications))
     yield from _labeled_lines(f"{plan.risk.capitalize()} risk", plan.impact)
     rollback = "this step runs again" if step in list_repeated_steps(full_change) else _name_rollback(plan)
-    yield from _labeled_lines("Rollback", rollback)
+    yield from _labeled_lines("Rollback on failure" if full_change.rollback_refusal else "Rollback", rollback)
 
 
 def _describe_commands(commands: Sequence[Argv], descriptions: Sequence[str]) -> Iterator[Element]:

@@ -33,6 +33,7 @@ _BEHAVIOR_FIELDS = (
     "takes",
     "rests",
     "step_limit",
+    "side_effects",
 )
 """The plan fields that define its behaviour and risk. The wording is excluded: it varies with the host's load."""
 

@@ -31,6 +31,9 @@ from bot.core.change.policy import ApprovalRequirement, PolicyDenial, find_requi
 from bot.core.people import AccountStatus
 from bot.core.timestamps import format_timestamp, parse_timestamp
 
+REPLAN_SECONDS = 90
+"""The time limit for reading a host and planning again (`Plan.replan`). The claim is extended by this much."""
+
 CLAIM_LEASE_SECONDS = 75
 """Seconds that a claim lasts, in addition to the time that the plan needs (`takes`, `step_limit`).
 
@@ -56,7 +59,8 @@ def explain_stability_wait(record: ChangeRecord, remaining: float) -> str:
 
 
 def lease_time(plan: Plan, lease: int = CLAIM_LEASE_SECONDS) -> timedelta:
-    return timedelta(seconds=lease + plan.takes + plan.step_limit * len(plan.steps))
+    replan_seconds = REPLAN_SECONDS if plan.replan else 0
+    return timedelta(seconds=lease + replan_seconds + plan.takes + plan.step_limit * len(plan.steps))
 
 
 def claim_change(

@@ -5,7 +5,7 @@ card: |
   set IPVS timeout tcpfin 120 → 30 s
   IPVS expires connections in FIN_WAIT after 30 seconds.
   - Change: IPVS timeouts (tcp tcpfin udp) 900 120 300 -> 900 30 300 on the host
-  - Runs: ipvsadm --set 900 30 300
+  - Runs: ipvsadm --set 0 30 0
   - Risk: low
   - Impact: no open connection is interrupted
   - Does not fix: existing entries keep the old timeout until their next packet

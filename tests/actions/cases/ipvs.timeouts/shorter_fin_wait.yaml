@@ -5,7 +5,7 @@ card: |
   set IPVS timeout tcpfin 120 → 30 s
   IPVS expires connections in FIN_WAIT after 30 seconds.
   - Change: IPVS timeouts (tcp tcpfin udp) 900 120 300 -> 900 30 300 on the host
-  - Runs: ipvsadm --set 900 30 300
+  - Runs: ipvsadm --set 0 30 0
   - Risk: low
   - Impact: no open connection is interrupted
   - Does not fix: existing entries keep the old timeout until their next packet
@@ -19,35 +19,5 @@ card: |
   - Does not fix: connections whose entries have expired stay broken
   - Result: IPVS timeout tcpfin 30 → 120 s
 plan:
-  steps:
-  - - ipvsadm
-    - --set
-    - '900'
-    - '30'
-    - '300'
-  precondition:
-  - - - readlink
-      - /proc/self/ns/net
-    - equals
-    - net:[4026531840]
-  - - - ipvsadm
-      - -Ln
-      - --timeout
-    - equals
-    - 'Timeout (tcp tcpfin udp): 900 120 300'
-  inverse:
-  - - ipvsadm
-    - --set
-    - '900'
-    - '120'
-    - '300'
-  verify:
-  - - - readlink
-      - /proc/self/ns/net
-    - equals
-    - net:[4026531840]
-  - - - ipvsadm
-      - -Ln
-      - --timeout
-    - equals
-    - 'Timeout (tcp tcpfin udp): 900 30 300'
+  steps: [[ipvsadm, --set, '0', '30', '0']]
+  inverse: [[ipvsadm, --set, '0', '120', '0']]

@@ -11,7 +11,7 @@ card: |
   Undo: set forwarding 1 → 0 on cni0
   Packets that arrive on cni0 are no longer forwarded.
   - Change: net.ipv4.conf.cni0.forwarding 1 -> 0 on the host
-  - Risk: medium
+  - Risk: high
   - Impact: clients that route through cni0 are cut off
   - Result: forwarding 1 → 0 on cni0
 plan:

@@ -11,10 +11,11 @@ card: |
   - To keep it: The value is lost when the shop namespace is replaced. Set net.core.somaxconn=4096 wherever the shop namespace is created.
   - Result: somaxconn 128 → 4096 in the shop namespace
   Undo: lower somaxconn 4096 → 128 in the shop namespace
-  Caps the backlog of new listeners at 128. Servers that are already listening keep their longer queue until their next restart.
+  Caps the backlog of new listeners at 128.
   - Change: net.core.somaxconn 4096 -> 128 in shop (net:[4026532414])
   - Risk: medium
   - Impact: a burst of more than 128 connections overflows a new listener's queue
+  - Does not fix: servers that are already listening keep their current backlog until they are restarted
   - Result: somaxconn 4096 → 128 in the shop namespace
 plan:
   steps: [[nsenter, -t, "4711", -n, sysctl, -w, net.core.somaxconn=4096]]

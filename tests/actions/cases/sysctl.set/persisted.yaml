@@ -12,10 +12,11 @@ card: |
   - Does not fix: servers that are already listening keep their current backlog until they are restarted
   - Result: somaxconn 4096 → 8192
   Undo: lower somaxconn 8192 → 4096
-  Caps the backlog of new listeners at 4,096. Servers that are already listening keep their longer queue until their next restart.
+  Caps the backlog of new listeners at 4,096.
   - Change: net.core.somaxconn 8192 -> 4096 on the host, and /etc/sysctl.d/zz-netdiag-net.core.somaxconn.conf is removed
   - Risk: medium
   - Impact: a burst of more than 4,096 connections overflows a new listener's queue
+  - Does not fix: servers that are already listening keep their current backlog until they are restarted
   - Result: somaxconn 8192 → 4096
 plan:
   steps: [[sysctl, -w, net.core.somaxconn=8192]]
@@ -44,3 +45,4 @@ plan:
         - /etc/sysctl.d/zz-netdiag-net.core.somaxconn.conf
       expect: net.core.somaxconn = 8192
       compare: equals
+      if_mismatch: /etc/sysctl.d/zz-netdiag-net.core.somaxconn.conf has been changed

@@ -13,7 +13,7 @@ card: |
   Undo: set tcp_tw_recycle 0 → 1
   Connections leave TIME_WAIT sooner.
   - Change: net.ipv4.tcp_tw_recycle 0 -> 1 on the host
-  - Risk: low
+  - Risk: high
   - Impact: some clients that share a NAT address cannot connect
   - Result: tcp_tw_recycle 0 → 1
 plan:

@@ -1,0 +1,98 @@
+"""The gate's rules for changes that touch a part of a setting, and for rollbacks through another process."""
+
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from bot.actions._common import enter_namespace
+from bot.core.change.change import Change, Plan
+from bot.core.gate.change_requests import format_change_request
+from bot.core.gate.requests import REINSTALL_ADVICE
+from bot.core.hosts.host import Inventory
+from bot.core.report.report import Offer
+from bot.engine.change.namespace_entry import reenter_namespace
+from bot.engine.change.propose import NO_FINDING
+from bot.engine.change.revert import inverse_change
+from bot.engine.ports.hosts import ProgramOutput
+from tests.fakes.changes import HOST_KEY, NODE, REQUESTER, ChangeHarness
+from tests.fakes.gate import GateHost, install_released_gate, make_change
+from tests.shells import EACH_SYSTEM
+from tests.support.action_cases import CATALOG, NETNS_FACTS, make_snapshot
+
+pytestmark = pytest.mark.needs("root")
+SHOP = NETNS_FACTS.namespaces["4026532414"]
+RECORD_AS_CONFIRMED = """
+main() { mkdir -p "$LEDGER/$ID"; printf %s "$CHANGE" >"$LEDGER/$ID/change"; echo confirmed 1 >"$LEDGER/$ID/state"; }
+"""
+
+
+@pytest.fixture(params=EACH_SYSTEM)
+def gate(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[GateHost]:
+    """It runs no change, but records each as confirmed."""
+    with GateHost(tmp_path, request.param, {"apply": RECORD_AS_CONFIRMED}).serve() as host:
+        yield host
+
+
+def plan_change(name: str, **params: object) -> Change:
+    action = CATALOG[name]
+    plan = action.plan(action.params.model_validate(params), make_snapshot({}))
+    assert isinstance(plan, Plan), plan
+    return make_change(name, plan)
+
+
+def find_refusal(gate: GateHost, change: Change) -> str:
+    return gate.send(format_change_request("check", change, CATALOG)).refusal
+
+
+def test_a_rule_limits_only_the_timeouts_that_change(gate: GateHost) -> None:
+    gate.allow("allow read", "allow ipvs.timeouts host 900 10..60 300")
+    assert not find_refusal(gate, plan_change("ipvs.timeouts", netns="host", tcpfin=30))
+    assert "`allow ipvs.timeouts host * 90 *`" in find_refusal(
+        gate, plan_change("ipvs.timeouts", netns="host", tcpfin=90)
+    )
+    assert "host 600 30 *`" in find_refusal(gate, plan_change("ipvs.timeouts", netns="host", tcp=600, tcpfin=30))
+
+
+def test_the_old_value_may_be_restored_only_in_the_same_namespace(gate: GateHost) -> None:
+    gate.allow("allow read", "allow sysctl.set anywhere net.core.somaxconn 4096")
+    change = plan_change("sysctl.set", netns=SHOP.id, key="net.core.somaxconn", value="4096")
+    assert gate.send(format_change_request("apply", change, CATALOG, now=int(time.time()))).status == 0
+    facts = NETNS_FACTS.model_copy(update={"namespaces": {SHOP.id: SHOP.model_copy(update={"pid": 5000})}})
+    moved = change.model_copy(update={"plan": reenter_namespace(change.plan, facts)})
+    rollback = inverse_change(moved, "c2", "-", "-", "-")
+    assert rollback.plan.steps[0][:3] == ("nsenter", "-t", "5000")
+    assert not find_refusal(gate, rollback)
+
+    *identity_checks, value_check = rollback.plan.precondition
+    _, other_identity = enter_namespace(SHOP.model_copy(update={"pid": 5000, "id": "4026539999"}))
+    for precondition in ((*other_identity, value_check), (value_check,), tuple(identity_checks)):
+        altered = rollback.model_copy(update={"plan": rollback.plan.model_copy(update={"precondition": precondition})})
+        assert "needs the line" in find_refusal(gate, altered)
+
+
+def test_a_reused_inode_with_another_owner_is_not_entered() -> None:
+    plan = plan_change("sysctl.set", netns=SHOP.id, key="net.core.somaxconn", value="4096").plan
+    successor = SHOP.model_copy(update={"pid": 5000, "label": "cart"})
+    assert reenter_namespace(plan, NETNS_FACTS.model_copy(update={"namespaces": {SHOP.id: successor}})) == plan
+
+
+@pytest.mark.needs("git", "ipvsadm")
+async def test_a_gate_of_0_4_0_gets_all_three_timeouts(tmp_path: Path) -> None:
+    with install_released_gate(tmp_path / "gate", "517cfc4b").serve() as old_gate:
+
+        class GateShell:
+            async def run(self, _host: object, program: str, **_limits: object) -> ProgramOutput:
+                response = old_gate.send(program)
+                return ProgramOutput(response.stdout, response.status, root=True, root_reason="", host_key=HOST_KEY)
+
+        old_gate.allow("allow read", "allow ipvs.timeouts host 900 10..60 300")
+        assert REINSTALL_ADVICE in find_refusal(old_gate, plan_change("ipvs.timeouts", netns="host", tcpfin=30))
+        host = NODE.model_copy(update={"gate": True})
+        bot = ChangeHarness(tmp_path).bot(
+            shell=GateShell(), actions=CATALOG, inventory=Inventory(hosts={host.name: host})
+        )
+        offer = Offer(action="ipvs.timeouts", params={"netns": "host", "tcpfin": 30})
+        proposal = await bot.propose(NO_FINDING, offer, make_snapshot({}), host, REQUESTER, "r1", "")
+    assert (proposal.refused, proposal.commands) == (None, (("ipvsadm", "--set", "900", "30", "300"),))
