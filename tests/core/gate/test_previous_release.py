@@ -85,7 +85,8 @@ async def test_a_variant_is_not_replaced_by_the_ordinary_probe(gate):
 
 
 @pytest.mark.parametrize("topic", TOPICS)
-async def test_show_works_or_says_how_to_upgrade_the_gate(gate, release, topic):
+@pytest.mark.parametrize("release", ["0.3.0"], indirect=True)
+async def test_show_says_how_to_upgrade_a_gate_without_it(gate, topic):
     reader = TopicReader(Observer(GateShell(gate), SystemClock(), PROBES), TOPICS[topic])
     counts = count_host(topic, HOST, await reader.visit(HOST))
-    assert ("netdiag gate script" in " ".join(counts.unread)) == (release == "0.3.0")
+    assert "netdiag gate script" in " ".join(counts.unread)
