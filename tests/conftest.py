@@ -7,6 +7,7 @@ import functools
 import gc
 import logging
 import os
+import shlex
 import signal
 import socket
 import struct
@@ -28,7 +29,9 @@ from bot.core.visit.probe import Probe
 from bot.core.visit.program import section_seconds
 from netdiag_demo.slack import DeliveryTiming
 from netdiag_demo.slack import local as local_slack
+from tests.fakes.permissions import is_public
 from tests.needs import find_browser
+from tests.support.installation import install_netdiag
 
 # A slow example on a busy machine is not a failure. Each run tries the same examples; `HYPOTHESIS_PROFILE=thorough`
 # tries many others.
@@ -49,6 +52,10 @@ for number in (signal.SIGHUP, signal.SIGINT, signal.SIGQUIT):
 
 # Tests write files for other users and for servers that check modes. Those that concern the umask set their own.
 os.umask(0o022)
+# For the same reason, TMPDIR must not be private, as with pam_tmpdir. Its name also becomes part of shell scripts.
+_TEMPORARY_DIRECTORY = Path(tempfile.gettempdir()).resolve()
+if shlex.quote(str(_TEMPORARY_DIRECTORY)) != str(_TEMPORARY_DIRECTORY) or not is_public(_TEMPORARY_DIRECTORY):
+    tempfile.tempdir = os.environ["TMPDIR"] = "/tmp"
 
 structlog.configure(
     processors=[
@@ -200,3 +207,11 @@ def public_path() -> Iterator[Path]:
     with tempfile.TemporaryDirectory() as directory:
         Path(directory).chmod(0o755)
         yield Path(directory)
+
+
+@pytest.fixture(scope="session")
+def installed_python() -> Iterator[Path]:
+    """A Python with the built package, which every user can run."""
+    with tempfile.TemporaryDirectory(prefix="netdiag-installed-") as directory:
+        Path(directory).chmod(0o755)
+        yield install_netdiag(Path(directory, "prefix"))

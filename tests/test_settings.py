@@ -19,7 +19,7 @@ from bot.core.report.report import Severity
 from bot.core.trends.retention import DAY, Retention
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 from tests import phrases
-from tests.fakes.permissions import make_world_readable
+from tests.fakes.permissions import drop_privileges, make_world_readable
 
 assert commands.__all__, "importing them registers them"
 
@@ -114,7 +114,6 @@ def test_machine_wide_settings_file_is_the_fallback(tmp_path: Path, monkeypatch:
     assert load_settings(environ={}).state != loaded_settings.state
 
 
-@pytest.mark.needs("root")
 def test_settings_load_from_an_inaccessible_working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """`sudo -u netdiag netdiag doctor` is typed in root's home directory."""
     make_world_readable(tmp_path)
@@ -125,14 +124,15 @@ def test_settings_load_from_an_inaccessible_working_directory(tmp_path: Path, mo
     system_file.write_text("window = 5\n")
     monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", system_file)
     monkeypatch.chdir(private_directory)
-    os.seteuid(54322)
+    private_directory.chmod(0)
     try:
-        assert load_settings(environ={}).window == 5
-        monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", private_directory / "netdiag.toml")
-        with pytest.raises(ConfigError, match="run this as the bot's user"):
-            load_settings(environ={})
+        with drop_privileges():
+            assert load_settings(environ={}).window == 5
+            monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", private_directory / "netdiag.toml")
+            with pytest.raises(ConfigError, match="run this as the bot's user"):
+                load_settings(environ={})
     finally:
-        os.seteuid(0)
+        private_directory.chmod(0o700)
 
 
 def test_unreadable_slack_secret_is_tolerated_but_an_unreadable_store_url_is_not(

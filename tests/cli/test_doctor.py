@@ -4,6 +4,7 @@ import asyncio
 import json
 import os
 import shutil
+import subprocess
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
@@ -18,7 +19,7 @@ from tests import phrases
 from tests.cli.audit_logs import write_log
 from tests.cli.conftest import Netdiag
 from tests.fakes.clock import FakeClock
-from tests.fakes.permissions import become_nobody, make_world_readable
+from tests.fakes.permissions import drop_privileges, find_unprivileged_uid, make_world_readable
 from tests.support.damaged_store import TAMPERING, edit_database
 
 POLICY = """\
@@ -333,9 +334,9 @@ def test_doctor_and_audit_verify_agree_on_a_tampered_log(
     assert output.startswith("tampered at entry")
 
 
-def test_unreadable_state_names_its_owner_and_other_checks_still_run(
-    netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+@pytest.fixture
+def unreadable_token(netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """A sound installation, except for its Slack token."""
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
     create_store(tmp_path)
     (tmp_path / "token").write_text("xoxb-1")
@@ -343,15 +344,33 @@ def test_unreadable_state_names_its_owner_and_other_checks_still_run(
     assert run_doctor(netdiag)[0] == 0
     monkeypatch.setenv("NETDIAG_SLACK_BOT_TOKEN", f"file:{tmp_path / 'token'}")
     (tmp_path / "token").chmod(0)
-    (tmp_path / "state").chmod(0o700 if os.geteuid() == 0 else 0)
+
+
+@pytest.mark.usefixtures("unreadable_token")
+def test_other_checks_still_run_if_the_state_is_unreadable(netdiag: Netdiag, tmp_path: Path) -> None:
+    os.chown(tmp_path / "state", find_unprivileged_uid(), -1)
+    os.chown(tmp_path / "token", find_unprivileged_uid(), -1)
+    (tmp_path / "state").chmod(0)
     try:
-        with become_nobody():
+        with drop_privileges():
             status, output = run_doctor(netdiag)
     finally:
         (tmp_path / "state").chmod(0o700)
-    sudo_hint = "" if os.geteuid() else "sudo netdiag doctor --state "
-    assert status == (3 if sudo_hint else 1), output
-    assert f"? store {tmp_path / 'state'}: only root can access this store" in output or not sudo_hint
-    assert ("? secrets slack_bot_token: nobody may not read them" in output) is bool(sudo_hint)
+    assert status == 1, output
+    assert "may not read them" not in output
     assert "✔ policy people: 1" in output
-    assert sudo_hint in output
+
+
+@pytest.mark.needs("root")
+@pytest.mark.usefixtures("unreadable_token")
+def test_another_user_learns_who_can_read_the_state(installed_python: Path, tmp_path: Path) -> None:
+    (tmp_path / "state").chmod(0o700)
+    result = subprocess.run(
+        [installed_python, "-m", "bot", "doctor", "none"], user="nobody", capture_output=True, text=True, check=False
+    )
+    output = " ".join(result.stdout.split())
+    assert result.returncode == 3, output + result.stderr
+    assert f"? store {tmp_path / 'state'}: only root can access this store" in output
+    assert "? secrets slack_bot_token: nobody may not read them" in output
+    assert "✔ policy people: 1" in output
+    assert "sudo netdiag doctor --state " in output

@@ -2,6 +2,7 @@
 
 import os
 import sys
+import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -17,7 +18,7 @@ from bot.adapters.files.watch import FileWatcher
 from bot.app.hosts import load_hosts
 from bot.cli import main
 from bot.settings import load_settings
-from tests.fakes.permissions import become_nobody
+from tests.fakes.permissions import drop_privileges
 
 NO_ACCESS = 0o000
 NO_SEARCH = 0o444
@@ -43,10 +44,16 @@ CASES = [
 ]
 
 
+@pytest.fixture
+def home() -> Iterator[Path]:
+    with drop_privileges(), tempfile.TemporaryDirectory() as directory:
+        yield Path(directory)
+
+
 @pytest.fixture(autouse=True)
-def _installation(public_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(public_path)
-    monkeypatch.setenv("HOME", str(public_path))
+def _installation(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(home)
+    monkeypatch.setenv("HOME", str(home))
     monkeypatch.setenv("COLUMNS", "200")
     for name in ("etc/inventory", "etc/ansible", "etc/config", "etc/playbooks", "home/project"):
         Path(name).mkdir(parents=True)
@@ -61,8 +68,7 @@ def restrict(directory: str | Path, mode: int) -> Iterator[None]:
     path = Path(directory).absolute()
     path.chmod(mode)
     try:
-        with become_nobody():
-            yield
+        yield
     finally:
         path.chmod(0o755)
 
@@ -79,7 +85,7 @@ def run_main(command: str) -> object:
 def test_command_names_the_inaccessible_path(
     command: str, directory: str, mode: int, path: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    run_main(command)  # also imports the modules, which may be unreadable for another user
+    run_main(command)
     assert "permission denied" not in capsys.readouterr().err
     with restrict(directory, mode):
         assert run_main(command) == 2
@@ -88,11 +94,11 @@ def test_command_names_the_inaccessible_path(
 
 
 @pytest.mark.parametrize("directory", ["home", "home/project"])
-def test_inaccessible_working_directory_is_not_an_error(directory: str, public_path: Path) -> None:
+def test_inaccessible_working_directory_is_not_an_error(directory: str, home: Path) -> None:
     os.chdir(directory)
-    commands = [f"hosts -i {public_path}/etc/inventory", f"hosts -i {public_path}/etc/ansible", "playbooks list"]
+    commands = [f"hosts -i {home}/etc/inventory", f"hosts -i {home}/etc/ansible", "playbooks list"]
     assert [run_main(command) for command in commands] == [0, 0, 0]
-    with restrict(public_path / "home", NO_ACCESS):
+    with restrict(home / "home", NO_ACCESS):
         assert [run_main(command) for command in commands] == [0, 0, 0]
         assert not load_hosts(load_settings(environ={}), "localhost").hosts
 

@@ -34,11 +34,9 @@ class Demo:
         variables = {"NETDIAG_STATE": self.info["state"], "NETDIAG_INVENTORY": self.info["inventory"]}
         return {**os.environ, **variables, "PYTHONUNBUFFERED": "1"}
 
-    def netdiag(self, *args: str, user: str | None = None) -> subprocess.CompletedProcess[str]:
-        """Run the CLI as the current user or as another local user."""
-        setpriv_prefix = ["setpriv", f"--reuid={user}", f"--regid={user}", "--clear-groups"] if user else []
+    def netdiag(self, *args: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            [*setpriv_prefix, *NETDIAG, *args],
+            [*NETDIAG, *args],
             env=self.environment,
             capture_output=True,
             text=True,

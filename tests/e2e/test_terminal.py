@@ -4,11 +4,8 @@ import asyncio
 import grp
 import json
 import os
-import shutil
 import subprocess
-import sys
-import tempfile
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -25,42 +22,25 @@ ROOT = Path(__file__).parents[2]
 PEOPLE = {"alice": {"terminal": "root"}, "bob": {"terminal": "daemon"}}
 
 
-# Stands in for a user's own installation. This checkout may be readable only by root, so everything is imported before
-# the process permanently switches user.
-AS_USER = """
-import importlib, os, pkgutil, pwd, sys
-import bot, sqlalchemy.dialects.sqlite.aiosqlite
-import encodings.ascii, encodings.idna, encodings.latin_1, encodings.utf_16_be, encodings.utf_8_sig
-for module in pkgutil.walk_packages(bot.__path__, "bot."):
-    if not {"demo", "__main__", "slack", "chart", "http"} & set(module.name.split(".")):
-        importlib.import_module(module.name)
-account = pwd.getpwnam(sys.argv[1])
-os.setgroups([])
-os.setresgid(*[account.pw_gid] * 3)
-os.setresuid(*[account.pw_uid] * 3)
-sys.argv = ["netdiag", *sys.argv[2:]]
-bot.cli.main()
-"""
-
-
 @dataclass
 class Deployment:
     """A fleet, a bot that carries out changes, and a state directory that its group shares with approvers."""
 
     fleet: Fleet
     state: Path
+    python: Path
 
-    async def netdiag(self, *words: str, user: str = "") -> subprocess.CompletedProcess[str]:
+    async def netdiag(self, *words: str, user: str | None = None) -> subprocess.CompletedProcess[str]:
         """The command as root or another user of this machine would run it."""
         variables = {"NETDIAG_STATE": str(self.state), "NETDIAG_INVENTORY": str(self.fleet.inventory_dir)}
-        start = ["-c", AS_USER, user] if user else ["-m", "bot"]
+        setpriv_prefix = ["setpriv", f"--reuid={user}", f"--regid={user}", "--clear-groups"] if user else []
         return await asyncio.to_thread(
             subprocess.run,
-            [sys.executable, *start, *words],
-            env={**os.environ, **variables}, cwd=ROOT, capture_output=True, text=True, timeout=120, check=False,
+            [*setpriv_prefix, self.python, "-m", "bot", *words],
+            env={**os.environ, **variables}, cwd="/", capture_output=True, text=True, timeout=120, check=False,
         )  # fmt: skip
 
-    async def json(self, *words: str, user: str = "", status: int = 0) -> Any:
+    async def json(self, *words: str, user: str | None = None, status: int = 0) -> Any:
         """The document on standard output."""
         result = await self.netdiag(*words, "--format", "json", user=user)
         assert result.returncode == status, result.stdout + result.stderr
@@ -68,29 +48,24 @@ class Deployment:
 
 
 @pytest.fixture
-def shared() -> Iterator[Path]:
+def shared(public_path: Path) -> Path:
     """A directory set up as in docs/operations.md, for approvals by several users at the terminal."""
-    directory = Path(tempfile.mkdtemp(prefix="netdiag-"))  # only root can enter tmp_path
-    directory.chmod(0o755)
-    try:
-        state = directory / "state"
-        state.mkdir()
-        os.chown(state, 0, grp.getgrnam("daemon").gr_gid)
-        state.chmod(0o2770)
-        yield directory
-    finally:
-        shutil.rmtree(directory)
+    state = public_path / "state"
+    state.mkdir()
+    os.chown(state, 0, grp.getgrnam("daemon").gr_gid)
+    state.chmod(0o2770)
+    return public_path
 
 
 @pytest.fixture
-async def deployment(shared: Path) -> AsyncIterator[Deployment]:
+async def deployment(shared: Path, installed_python: Path) -> AsyncIterator[Deployment]:
     async with Fleet.up(shared / "fleet", people=PEOPLE) as fleet:
         for path in (shared / "fleet", fleet.inventory_dir):
             os.chmod(path, 0o755)
         settings = Settings(state=shared / "state", inventory=fleet.inventory_dir, playbooks=ROOT / "playbooks")
         async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
             bot = tasks.create_task(app.change_service.apply_approved())
-            yield Deployment(fleet, shared / "state")
+            yield Deployment(fleet, shared / "state", installed_python)
             bot.cancel()
 
 

@@ -1,6 +1,7 @@
 """The faults of a node in iptables and nftables mode, and their fixes as a client pod sees them."""
 
 import re
+import shlex
 import sys
 from collections.abc import Iterator
 
@@ -109,7 +110,7 @@ def asymmetric_client(cluster: Cluster) -> Iterator[None]:
         "ip address add 10.89.0.20/24 dev eth1; ip link set eth1 up; ip route add 10.99.0.0/24 via 10.89.0.1; "
         "sysctl -qw net.ipv4.conf.all.rp_filter=1",
     )
-    client = f"echo $$ >outside.pid; exec {sys.executable} {HERE}/workload.py client {node} {port} 10"
+    client = f"echo $$ >outside.pid; exec {shlex.join([sys.executable, f'{HERE}/workload.py'])} client {node} {port} 10"
     cluster.start("outside", "sh", "-c", client)
     yield
     cluster.run("sh", "-ec", "kill $(cat outside.pid); ip link delete back; ip rule delete table 99")

@@ -5,6 +5,7 @@ import contextlib
 import fcntl
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -572,12 +573,12 @@ asyncio.run(main())
 """
 
 
-async def test_fleet_works_in_a_container_without_cgroups(tmp_path: Path) -> None:
+async def test_fleet_works_in_a_container_without_cgroups(tmp_path: Path, installed_python: Path) -> None:
     async with Fleet.up(tmp_path, hosts=1) as fleet:
-        if (await fleet.exec("node-1", ["test", "-e", str(ROOT / "bot"), "-a", "-e", sys.executable])).returncode:
-            pytest.skip(f"a host does not see {ROOT} and {sys.executable}, so no fleet can be started inside of it")
+        # The host may not see this checkout.
+        shutil.copytree(installed_python.parents[1], f"/proc/{fleet._pids['node-1']}/root/opt/netdiag", symlinks=True)
         await fleet.exec("node-1", ["umount", "/sys/fs/cgroup"])
-        argv = ["env", f"PYTHONPATH={ROOT}", sys.executable, "-c", NESTED_FLEET_SCRIPT]
+        argv = ["/opt/netdiag/bin/python3", "-c", NESTED_FLEET_SCRIPT]
         result = await fleet.exec("node-1", argv, within=120)
         assert result.returncode == 0, result.stderr
         report = json.loads(result.stdout)

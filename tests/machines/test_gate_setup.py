@@ -2,6 +2,7 @@
 
 import json
 import re
+import shlex
 import sys
 from collections.abc import Callable
 
@@ -92,7 +93,7 @@ def test_the_ansible_task_reports_a_change_only_once(controller: Machine, machin
         network.sh(f"cat >/run/play/{name}", stdin=text)
     play = (
         f"cd /run/play; HOME=$PWD LC_ALL=C.UTF-8 PYTHONPATH={ansible_directory} "
-        f"{sys.executable} -m ansible playbook play.yaml"
+        f"{shlex.quote(sys.executable)} -m ansible playbook play.yaml"
         f" -i {machine.address}, -u admin --private-key key --ssh-common-args=-oUserKnownHostsFile=known_hosts 2>&1"
         " -e ansible_control_path_dir=/run/play | cat"
     )

@@ -2,15 +2,19 @@
 
 import json
 import os
+import shlex
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 
+from tests.support.mounts import mount_empty
+
 pytestmark = pytest.mark.needs("root", "namespaces", "nft", "iptables-restore", "curl")
 
-FILES = Path(__file__).with_name("docker")
+FILES = shlex.quote(str(Path(__file__).with_name("docker")))
+PYTHON = shlex.quote(sys.executable)
 SNAP_CONFIG = "/var/snap/docker/current/config/daemon.json"
 # The snap's options are those of bin/dockerd-wrapper in canonical/docker-snap.
 DOCKERD_OPTIONS = {
@@ -21,20 +25,20 @@ DOCKERD_OPTIONS = {
 LOAD_RULES = {"28": f"iptables-restore {FILES}/28.iptables", "29": f"nft -f {FILES}/29.nft"}
 UNSHARE = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
 HOST = f"""
-for directory in /run /var; do mount -t tmpfs -o mode=755 tmpfs $directory; done
+{mount_empty("/run", "/var")}
 mount -t sysfs sysfs /sys
 mkdir -p $(dirname {SNAP_CONFIG}) /var/log
 [ $LAYOUT = snap ] || mkdir /run/docker
 ip link set lo up
 ip link add br-app up type bridge
 ip address add 172.20.0.1/24 dev br-app
-unshare --net {sys.executable} -c '
+unshare --net {PYTHON} -c '
 import pathlib, signal, socket
 server = socket.create_server(("", 80))
 pathlib.Path("/run/listening").touch()
 signal.pause()' &
 container=$!
-{sys.executable} {FILES}/dockerd.py $OPTIONS $container 2>/dev/null &
+{PYTHON} {FILES}/dockerd.py $OPTIONS $container 2>/dev/null &
 until [ -S /run/docker.sock ] && [ -e /run/listening ]; do sleep 0.05; done
 ip link add veth0 up master br-app type veth peer name eth0 netns $container
 nsenter -t $container -n sh -ec 'ip link set eth0 up; ip address add 172.20.0.2/24 dev eth0'
@@ -42,7 +46,7 @@ nsenter -t $container -n sh -ec 'ip link set eth0 up; ip address add 172.20.0.2/
 
 
 def ask(directory: Path, layout: str, commands: str, question: str) -> dict:
-    netdiag = f"{sys.executable} -m bot {question} --format json --state {directory}"
+    netdiag = f"{PYTHON} -m bot {question} --format json --state {directory}"
     result = subprocess.run(
         [*UNSHARE, "sh", "-ec", f"{HOST}{commands}\n{netdiag}"],
         env=os.environ | {"LAYOUT": layout, "OPTIONS": DOCKERD_OPTIONS[layout], "NETDIAG_WINDOW": "0.5"},

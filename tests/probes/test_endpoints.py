@@ -123,7 +123,7 @@ def node(request: pytest.FixtureRequest, tmp_path: Path) -> Node:
     client.mkdir()
     if request.param == "stand-in":
         fake_kubectl = client / "kubectl"
-        fake_kubectl.write_text(FAKE_KUBECTL.format(python=sys.executable))
+        fake_kubectl.write_text(FAKE_KUBECTL.format(python=os.path.realpath(sys.executable)))
         os.chmod(fake_kubectl, 0o755)
     return Node(tmp_path, client)
 

@@ -1,6 +1,7 @@
 """The resolver probe detects which DNS servers answer, in an isolated network namespace."""
 
 import os
+import shlex
 import shutil
 import subprocess
 import sys
@@ -50,7 +51,7 @@ def run_probe(
     setup_script += "".join(f"cp {tmp_path}/file{n} /run/file{n}.resolv.conf\n" for n in range(1 + len(files)))
     for server in servers.split():
         address, mode = server.split("=")
-        setup_script += f"{sys.executable} {tmp_path}/server.py {address} {mode} &\n"
+        setup_script += f"{shlex.quote(sys.executable)} {tmp_path}/server.py {address} {mode} &\n"
     setup_script += f"sleep 0.5; PATH={path} exec sh" if servers else "exec sh"
     result = subprocess.run(
         [*UNSHARE_SHELL, setup_script], input=program.encode(), capture_output=True, timeout=60, check=True

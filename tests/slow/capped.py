@@ -6,9 +6,11 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 
+from tests.support.mounts import mount_empty
+
 MEMORY_LIMIT_BYTES = 1 << 30
 NETDIAG = ("prlimit", f"--data={MEMORY_LIMIT_BYTES}", "--cpu=120", sys.executable, "-m", "bot")
-SANDBOX = "ip link set lo up; for dir in /run /var/lib; do mount -t tmpfs none $dir; done; mount -t sysfs none /sys"
+SANDBOX = f"ip link set lo up; {mount_empty('/run', '/var/lib')}; mount -t sysfs none /sys"
 MEASURE_USAGE = """\
 import resource, subprocess, sys
 status, used = subprocess.call(sys.argv[1:]), resource.getrusage(resource.RUSAGE_CHILDREN)
