@@ -7,7 +7,8 @@ BUILD_SITE = NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --strict
 AS_ROOT = exec .ci/as-root
 # More workers than a small machine has cores, because many tests wait for hosts.
 WORKERS = 6
-QUICK_WORKERS = 4
+# One for each core, because each worker first collects all tests.
+QUICK_WORKERS = auto --maxprocesses 8
 # tests/needs.py defines the markers.
 QUICK_AND_SYSTEM_TESTS = -m pytest -m "not slow" -n $(WORKERS)
 # Tests start netdiag hundreds of times, and each start would compile it again.
@@ -27,7 +28,7 @@ test:  ## run the linters and the quick tests; needs only Python
 	@.ci/setup test
 	@$(MAKE) --no-print-directory -j 2 quiet-lint quick-tests
 	@echo "Left to 'make test-system': the tests that need root, real servers, other programs or a browser,"
-	@echo "the exhaustive property tests and simulations, shellcheck, and the build of the manual."
+	@echo "most that start a whole bot, the long simulations, shellcheck, and the build of the manual."
 
 test-system:  ## run the remaining tests; needs root, and installs Debian packages
 	@.ci/setup system

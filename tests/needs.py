@@ -5,12 +5,16 @@ A test without a marker runs as any user on a minimal Debian. Every other test d
     @pytest.mark.needs("root", "nft")
 
 A requirement is a key of `CHECKS`, or else the name or path of a program.
+
+A test that needs nothing but takes long is `exhaustive` or `integration`. With `quick=N`, the first N tests that the
+marker covers stay in `make test`.
 """
 
 import functools
 import os
 import shutil
 import subprocess
+from collections import Counter
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
@@ -21,8 +25,9 @@ from netdiag_demo.fleet.extra_hosts import PARTS
 
 MARKERS = (
     "needs(REQUIREMENT, ...): needs root, a browser or a program beyond POSIX; skipped if this machine lacks it",
-    "exhaustive: the long form of a property test or simulation, whose short form runs in `make test`",
-    "system: added to tests with `needs` or `exhaustive`; run by `make test-system` instead of `make test`",
+    "exhaustive(quick=0): a long property test or simulation, or one check of very many cases",
+    "integration(quick=0): starts further interpreters or a whole bot",
+    "system: added to tests with one of the above; run by `make test-system` instead of `make test`",
     "slow: takes long, or needs a machine that is not busy; run by `make slow` only",
 )
 SYSTEM_PATH = "/usr/local/sbin:/usr/sbin:/sbin"
@@ -104,11 +109,18 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    quick_counts: Counter[tuple[Path, int]] = Counter()
     for item in items:
         if item.path.parent.name == "slow":
             item.add_marker("slow")
-        if list_needs(item) or item.get_closest_marker("exhaustive"):
+        if list_needs(item):
             item.add_marker("system")
+        elif marker := item.get_closest_marker("exhaustive") or item.get_closest_marker("integration"):
+            # All cases of a function share its marker, as do the tests of a module with `pytestmark`.
+            key = (item.path, id(marker))
+            quick_counts[key] += 1
+            if quick_counts[key] > marker.kwargs.get("quick", 0):
+                item.add_marker("system")
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -32,6 +32,7 @@ def run_python(directory: Path, *arguments: str) -> tuple[str, bool]:
     return done.stdout, "bot.compat" in modules
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("file", sorted(ROOT.glob("tests/compat/test_*.py")), ids=lambda file: file.stem)
 def test_released_interfaces_work_with_the_layer(file: Path) -> None:
     """The layer changes modules as they are imported, so these tests need a process of their own."""
@@ -43,6 +44,7 @@ def test_all_other_tests_run_without_the_layer() -> None:
     assert [finder for finder in sys.meta_path if type(finder).__module__ == "bot.compat"] == []
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("start", [CONSOLE_SCRIPT, ("-m", "bot")], ids=["netdiag", "python -m bot"])
 def test_netdiag_runs_a_playbook_and_a_recording_of_0_1_0_without_the_layer(
     start: tuple[str, ...], tmp_path: Path
@@ -55,6 +57,7 @@ def test_netdiag_runs_a_playbook_and_a_recording_of_0_1_0_without_the_layer(
     assert not has_layer
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(
     "arguments",
     [
@@ -68,6 +71,7 @@ def test_own_programs_do_not_import_the_layer(arguments: tuple[str, ...], tmp_pa
     assert not run_python(tmp_path, *arguments)[1]
 
 
+@pytest.mark.integration
 def test_console_script_of_an_earlier_installation_still_runs(tmp_path: Path) -> None:
     assert run_python(tmp_path, *OLD_SCRIPT, "--version")[0].startswith("netdiag ")
 
@@ -79,6 +83,7 @@ def test_another_program_gets_the_layer_even_if_an_argument_is_bot(tmp_path: Pat
     assert run_python(tmp_path, "-m", "theirs", "-m", "bot")[1]
 
 
+@pytest.mark.integration
 def test_netdiag_loads_the_layer_for_a_plugin(tmp_path: Path) -> None:
     (tmp_path / "old.py").write_text(OLD_PLUGIN)
     (tmp_path / "old-1.dist-info").mkdir()

@@ -62,6 +62,7 @@ def test_examples_cover_probes_actions_commands_and_playbooks() -> None:
     assert directories >= {"bot/probes/default_ttl", "bot/actions", "bot/cli/diagnosis", "playbooks"}
 
 
+@pytest.mark.integration
 def test_examples_pass_ruff(checkout: Path) -> None:
     files = [name for name in EXAMPLES if name.endswith(".py")]
     for check in (["check"], ["format", "--check"]):
@@ -69,6 +70,7 @@ def test_examples_pass_ruff(checkout: Path) -> None:
         assert result.returncode == 0, result.stdout
 
 
+@pytest.mark.integration
 def test_the_cases_of_the_probe_and_the_action_are_found_and_pass(checkout: Path) -> None:
     files = ["tests/probes/test_cases.py", "tests/actions/test_actions.py"]
     result = run(checkout, [sys.executable, "-m", "pytest", "-v", *files, "-k", "default_ttl or ttl.restore"])
@@ -76,6 +78,7 @@ def test_the_cases_of_the_probe_and_the_action_are_found_and_pass(checkout: Path
     assert {"default_ttl-usual", "ttl.restore-lowered"} <= set(re.findall(r"\[([\w.-]+)\]", result.stdout))
 
 
+@pytest.mark.integration
 def test_example_playbook_passes_lint_and_its_case(checkout: Path) -> None:
     isolated_directory = checkout / "alone"
     for name in (name for name in EXAMPLES if name.startswith("playbooks/")):
@@ -86,6 +89,7 @@ def test_example_playbook_passes_lint_and_its_case(checkout: Path) -> None:
         assert result.returncode == 0, result.stdout + result.stderr
 
 
+@pytest.mark.integration
 def test_the_probe_of_a_package_is_found_and_reads_this_host(checkout: Path) -> None:
     dist_info = checkout / "acme_netdiag-1.0.dist-info"
     dist_info.mkdir()
@@ -101,8 +105,8 @@ def test_the_probe_of_a_package_is_found_and_reads_this_host(checkout: Path) -> 
 
 @pytest.mark.needs("root")
 def test_the_finding_its_offer_and_the_command_work_on_a_kernel(checkout: Path) -> None:
-    lower_ttl_script = "sysctl -qw net.ipv4.ip_default_ttl=8 && exec python -m bot"
-    netdiag = ["unshare", "--net", "sh", "-c", lower_ttl_script.replace("python", sys.executable) + ' "$@"', "sh"]
+    lower_ttl_script = 'sysctl -qw net.ipv4.ip_default_ttl=8 && exec "$@"'
+    netdiag = ["unshare", "--net", "sh", "-c", lower_ttl_script, "sh", sys.executable, "-m", "bot"]
     result = run(checkout, [*netdiag, "run", "here", "short-ttl", "--format", "json"])
     assert result.returncode == 1, result.stdout + result.stderr
     (host,) = json.loads(result.stdout)["hosts"]

@@ -16,6 +16,7 @@ def test_skipped(): pytest.skip("needs a cluster")
 """
 
 
+@pytest.mark.integration
 def test_parts_after_a_failure_run_and_the_summary_lists_failures_and_skips(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -442,6 +442,7 @@ def netdiag(installation: Path, monkeypatch: pytest.MonkeyPatch, restored_logs: 
     return lambda words: CliRunner().invoke(cli, words.split(" "))
 
 
+@pytest.mark.exhaustive(quick=2)
 @pytest.mark.parametrize(("words", "names", "other"), COMMANDS, ids=[words for words, _, _ in COMMANDS])
 def test_a_command_shows_every_name_as_text(
     netdiag: Callable[[str], Any], words: str, names: Sequence[str], other: str
@@ -554,6 +555,7 @@ def test_name_cannot_forge_a_log_entry(name: str, form: str, capsys: pytest.Capt
     assert len(re.findall(r"(?m)^\S", captured)) == 2, "what belongs to an entry is indented"
 
 
+@pytest.mark.exhaustive
 def test_chart_draws_unusual_names_without_errors() -> None:
     from bot.adapters.chart.canvas import Canvas  # takes a second, which every test process would spend
 

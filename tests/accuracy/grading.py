@@ -13,7 +13,7 @@ import yaml
 from tests.accuracy.engineer import Document
 from tests.accuracy.faults import Fault
 
-RULES = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text())
+RULES = yaml.load(Path(__file__).with_suffix(".yaml").read_text(), yaml.CSafeLoader)
 CONTAINER_LABEL = re.compile(r"(?:^|\bin )([a-z][\w.-]*/[\w-]+)")
 
 

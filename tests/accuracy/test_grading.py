@@ -13,7 +13,7 @@ from tests.accuracy.grading import RULES, grade_answer, has_item_in_leads
 from tests.accuracy.site import Namespace
 from tests.accuracy.trial import Answer, Fix, Trial
 
-CASES = yaml.safe_load(Path(__file__).with_name("grading_cases.yaml").read_text())
+CASES = yaml.load(Path(__file__).with_name("grading_cases.yaml").read_text(), yaml.CSafeLoader)
 PLAYBOOKS = Path(__file__).parents[2] / "playbooks"
 
 

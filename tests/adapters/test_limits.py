@@ -33,6 +33,7 @@ from tests.fakes.fleet import FakeFleet
 from tests.support.assistant import ALICE, make_service
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("kind", DATABASE_KINDS)
 async def test_the_hourly_limit_holds_for_parallel_requests_to_two_bots(
     kind: str, tmp_path: Path, request: pytest.FixtureRequest
@@ -97,6 +98,7 @@ async def test_the_api_never_answers_with_500(name: str, body: str, status: int,
     assert error in answer.get("error", "")
 
 
+@pytest.mark.integration
 def test_an_oversized_mcp_line_gets_an_error_with_its_id_and_the_session_continues() -> None:
     program = "import asyncio; from bot.adapters.mcp import serve_stdio; asyncio.run(serve_stdio(None))"
     ping: dict[str, Any] = {"jsonrpc": "2.0", "method": "ping"}

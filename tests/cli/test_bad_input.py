@@ -73,6 +73,7 @@ BAD_INPUT_CASES: dict[str, tuple[Callable[[Path], None], tuple[str, ...], str]] 
 }
 
 
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize("name", BAD_INPUT_CASES)
 def test_bad_input_exits_2_with_its_location_and_cause(
     name: str, project: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]

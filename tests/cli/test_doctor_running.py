@@ -44,6 +44,7 @@ async def run_bot_checks(settings: Settings) -> Mapping[str, DoctorFinding]:
     }
 
 
+@pytest.mark.integration
 async def test_config_files_are_compared_with_the_running_bot(tmp_path: Path, unused_tcp_port: int) -> None:
     async with await LocalSlack.start(rates=False) as slack:
         async with start_bot(tmp_path, slack, unused_tcp_port) as bot:

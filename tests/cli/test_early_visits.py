@@ -78,6 +78,7 @@ def test_on_demand_lists_the_probes_that_no_default_playbook_uses() -> None:
     assert catalog.keys() - used_probes == probes.ON_DEMAND, "update bot.probes.ON_DEMAND"
 
 
+@pytest.mark.integration
 def test_starting_a_visit_imports_neither_the_store_nor_the_playbooks() -> None:
     code = (
         "import sys, bot.cli.diagnosis.run, bot.app.early_visits; bot.probes.load_default_visit(); print(*sys.modules)"

@@ -26,6 +26,7 @@ CASE = "about: x\nrecording: here.yaml\nexpect: {status: warning, findings: [{id
 HOSTS = "hosts: {here: {address: localhost, transport: local}}\n"
 
 
+@pytest.mark.integration
 def test_each_authoring_command_suggests_the_next_step(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

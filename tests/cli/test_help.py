@@ -75,6 +75,7 @@ def test_an_unknown_command_gets_a_suggestion(netdiag: Netdiag, typed: str, sugg
     assert str(netdiag(*typed.split()).exception).endswith(suggested)
 
 
+@pytest.mark.integration(quick=1)
 @pytest.mark.parametrize("command", ["queues", "sockets"])
 def test_a_command_whose_module_moved_starts_in_a_new_process(command: str) -> None:
     result = subprocess.run(

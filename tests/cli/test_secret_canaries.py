@@ -15,6 +15,8 @@ from netdiag_demo.fleet.inventory_files import build_policy, write_yaml
 from netdiag_demo.fleet.replay import RECORDINGS
 from tests.adapters.http.client import TOKEN, post
 
+pytestmark = pytest.mark.integration
+
 CANARY = "CANARY"
 URLS = (f"http://u:{CANARY}@127.0.0.1:8080/", f"http://127.0.0.1:8080/a?code={CANARY}")
 SYSCTL = {"key": "net.core.somaxconn", "value": "8192"}

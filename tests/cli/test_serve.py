@@ -45,6 +45,7 @@ def test_config_error_propagates_only_during_startup(
     assert "policy.yaml:1: not YAML" in (result.output if worked_before else str(result.exception))
 
 
+@pytest.mark.integration
 def test_host_can_be_diagnosed_while_the_database_is_unavailable(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -65,6 +65,7 @@ def test_the_list_shows_schedule_next_run_and_owner(netdiag: Netdiag) -> None:
     assert [line["next"] is None for line in listing["sweeps"]] == [False, False, True]
 
 
+@pytest.mark.integration
 @pytest.mark.usefixtures("inventory_dir")
 def test_sweep_once_reports_a_finding_as_new_and_then_as_still_open(netdiag: Netdiag) -> None:
     first = netdiag("sweep", "fleet", "--once")
@@ -131,6 +132,7 @@ def test_invalid_file_is_reported_one_error_per_line(netdiag: Netdiag, inventory
     assert [line.partition(": ")[0] for line in lines] == [f"{inventory_dir}/sweeps.yaml:2"] * 2
 
 
+@pytest.mark.integration
 def test_foreground_sweep_repeats_until_interrupted(inventory_dir: Path, tmp_path: Path) -> None:
     extra_env = {
         "NETDIAG_STATE": str(tmp_path / "state"),
@@ -164,6 +166,7 @@ def test_foreground_sweep_is_refused_while_a_bot_is_running(
     assert netdiag("sweep", "well", "--once").exit_code == 0, "--once is still allowed"
 
 
+@pytest.mark.integration
 def test_foreground_sweep_exits_when_a_bot_starts(inventory_dir: Path, tmp_path: Path) -> None:
     extra_env = {
         "NETDIAG_STATE": str(tmp_path / "state"),

@@ -88,6 +88,7 @@ async def wait_for_refusal(url: str) -> str:
                 continue
 
 
+@pytest.mark.integration
 async def test_a_running_bot_hides_the_password(tmp_path: Path, proxy: Proxy, unused_tcp_port: int) -> None:
     login = f"user:p%40ss{SECRET}"
     listen = f"127.0.0.1:{unused_tcp_port}"
@@ -106,6 +107,7 @@ async def test_a_running_bot_hides_the_password(tmp_path: Path, proxy: Proxy, un
     assert SECRET.encode() not in stored_bytes
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(
     "start",
     [
@@ -123,12 +125,14 @@ async def test_doctor_hides_the_password(tmp_path: Path, proxy: Proxy, start: st
     assert SECRET not in output
 
 
+@pytest.mark.integration
 async def test_settings_hide_the_password(tmp_path: Path, proxy: Proxy) -> None:
     url = f"https://user:{SECRET}@upstream.invalid/"
     output = await run_netdiag(tmp_path, f"http://{proxy.address}", "settings", "--format", "json", slack_api_url=url)
     assert json.loads(output)["slack_api_url"]["value"] == "https://***@upstream.invalid/"
 
 
+@pytest.mark.integration
 async def test_a_failing_inventory_program_hides_the_password(tmp_path: Path, proxy: Proxy) -> None:
     program = tmp_path / "cmdb"
     program.write_text('#!/bin/sh\necho "cannot connect to $HTTPS_PROXY" >&2; exit 1\n')

@@ -66,6 +66,7 @@ def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
     assert not (tmp_path / "demo.json").exists()
 
 
+@pytest.mark.integration
 def test_demo_falls_back_to_recorded_hosts_without_namespace_privileges(tmp_path: Path) -> None:
     process, demo = start_demo(tmp_path, netdiag=(sys.executable, "-c", WITHOUT_ADMIN))
     try:

@@ -7,19 +7,15 @@ two directories are made read-only, and the bot runs there under a uid that has 
 import asyncio
 import os
 import re
-import shutil
 import subprocess
-import sys
-import tempfile
-import zipfile
-from collections.abc import Iterator
-from importlib.metadata import Distribution, PackageNotFoundError, distribution
 from pathlib import Path
 
 import aiohttp
 import pytest
 
 from netdiag_demo.slack import LocalSlack
+
+pytestmark = pytest.mark.integration
 
 ROOT = Path(__file__).parents[2]
 ANONYMOUS_UID = 64_123
@@ -36,50 +32,13 @@ exec setpriv --reuid="$NOBODY" --regid="$NOBODY" --clear-groups --inh-caps=-all 
 """
 
 
-def locked_dependencies() -> Iterator[Distribution]:
-    """Only the runtime dependencies: test dependencies would hide a missing one."""
-    for name in re.findall(r"^([\w.-]+)==", (ROOT / "requirements.lock").read_text(), re.MULTILINE):
-        try:
-            yield distribution(name)
-        except PackageNotFoundError:
-            continue  # for another platform, or another Python
-
-
-@pytest.fixture(scope="module")
-def place() -> Iterator[Path]:
-    """A directory that other users can enter. pytest's own will not do: each new pytest run makes them all private."""
-    with tempfile.TemporaryDirectory(prefix="netdiag-wheel-") as directory:
-        path = Path(directory)
-        path.chmod(0o755)
-        yield path
-
-
-@pytest.fixture(scope="module")
-def python(place: Path) -> Path:
-    """An interpreter that has the built wheel, and the libraries it needs, and no pip."""
-    subprocess.run([sys.executable, "-m", "hatchling", "build", "-t", "wheel", "-d", place], cwd=ROOT, check=True)
-    subprocess.run([sys.executable, "-m", "venv", "--without-pip", "--copies", place / "venv"], check=True)
-    (site,) = (place / "venv" / "lib").glob("python3*/site-packages")
-    (wheel,) = place.glob("*.whl")
-    with zipfile.ZipFile(wheel) as archive:
-        archive.extractall(site)
-    packages = (site / "bot", site / "netdiag_demo")
-    subprocess.run([sys.executable, "-m", "compileall", "-q", *packages], check=True)  # as an installation does
-    for library in locked_dependencies():
-        for file in sorted({site.joinpath(*part.parts[:1]) for part in library.files or () if part.parts[0] != ".."}):
-            if not file.exists():
-                file.symlink_to(library.locate_file(file.name))
-    return place / "venv" / "bin" / "python"
-
-
 @pytest.fixture
-def sandbox(python: Path, place: Path) -> dict[str, str]:
+def sandbox(public_path: Path) -> dict[str, str]:
     """The environment of a process that may write to two directories."""
-    state = place / "state"
-    scratch = place / "scratch"
-    inventory = place / "inventory"
+    state = public_path / "state"
+    scratch = public_path / "scratch"
+    inventory = public_path / "inventory"
     for path in (state, scratch, inventory):
-        shutil.rmtree(path, ignore_errors=True)
         path.mkdir()
     for path in (state, scratch):
         os.chown(path, ANONYMOUS_UID, ANONYMOUS_UID)
@@ -115,38 +74,44 @@ def run(python: Path, env: dict[str, str], *words: str) -> "subprocess.Completed
 
 
 @pytest.mark.needs("namespaces")
-def test_sandbox_blocks_writes_outside_its_writable_directories(python: Path, sandbox: dict[str, str]) -> None:
+def test_sandbox_blocks_writes_outside_its_writable_directories(
+    installed_python: Path, sandbox: dict[str, str]
+) -> None:
     write_script = "import os, sys; print(os.getuid()); open(sys.argv[1], 'w')"
-    for path in ("/x", "/tmp/x", "/var/tmp/x", "/dev/shm/x", str(python.parent / "x"), str(ROOT / "x")):
-        result = run(python, sandbox, "-c", write_script, path)
+    for path in ("/x", "/tmp/x", "/var/tmp/x", "/dev/shm/x", str(installed_python.parent / "x"), str(ROOT / "x")):
+        result = run(installed_python, sandbox, "-c", write_script, path)
         assert result.stdout.split() == [str(ANONYMOUS_UID)], result.stderr
         assert result.returncode == 1, path
         assert not Path(path).exists()
-    assert run(python, sandbox, "-c", write_script, f"{sandbox['STATE']}/x").returncode == 0
+    assert run(installed_python, sandbox, "-c", write_script, f"{sandbox['STATE']}/x").returncode == 0
 
 
 @pytest.mark.needs("namespaces")
-def test_run_command_works_on_a_read_only_root(python: Path, sandbox: dict[str, str]) -> None:
-    result = run(python, sandbox, "-m", "bot", "run", "here", "clock", "--format", "json")
+def test_run_command_works_on_a_read_only_root(installed_python: Path, sandbox: dict[str, str]) -> None:
+    result = run(installed_python, sandbox, "-m", "bot", "run", "here", "clock", "--format", "json")
     assert result.returncode in (0, 1, 3), result.stderr
     assert '"schema": "netdiag.report/1"' in result.stdout
     assert "still writable" not in result.stderr
 
 
-def test_package_includes_the_launcher_and_the_compatibility_tables(python: Path) -> None:
+def test_package_includes_the_launcher_and_the_compatibility_tables(installed_python: Path) -> None:
     launch = "from importlib.metadata import entry_points; entry_points(group='console_scripts')['netdiag'].load()()"
-    result = subprocess.run([python, "-I", "-c", launch, "--version"], cwd="/", check=True, capture_output=True)
+    result = subprocess.run(
+        [installed_python, "-I", "-c", launch, "--version"], cwd="/", check=True, capture_output=True
+    )
     assert result.stdout.startswith(b"netdiag ")
-    subprocess.run([python, "-I", "-W", "ignore", "-c", "from bot.api import BARRED"], cwd="/", check=True)
+    subprocess.run([installed_python, "-I", "-W", "ignore", "-c", "from bot.api import BARRED"], cwd="/", check=True)
 
 
-def test_package_includes_the_manual_examples_and_schemas(python: Path) -> None:
+def test_package_includes_the_manual_examples_and_schemas(installed_python: Path) -> None:
     script = (
         "import sys; from typer.testing import CliRunner; from bot.cli import cli, commands\n"
         "for words in sys.argv[1:]: print(CliRunner().invoke(cli, words.split()).output)"
     )
     words = ("manual", "manual slack", "manual policy.yaml", "manual slack-manifest.yaml", "playbooks schema")
-    result = subprocess.run([python, "-I", "-c", script, *words], cwd="/", check=True, capture_output=True, text=True)
+    result = subprocess.run(
+        [installed_python, "-I", "-c", script, *words], cwd="/", check=True, capture_output=True, text=True
+    )
     for part in (
         "accept-queue-overflow",
         "\n# Slack commands",
@@ -157,31 +122,31 @@ def test_package_includes_the_manual_examples_and_schemas(python: Path) -> None:
         assert part in result.stdout, part
 
 
-def test_the_demo_comes_with_the_package(python: Path) -> None:
+def test_the_demo_comes_with_the_package(installed_python: Path) -> None:
     code = (
         "from netdiag_demo.fleet import disk, replay; from netdiag_demo.slack import manifest, page\n"
         "files = disk.HERE / 'host/boot.sh', replay.RECORDINGS / 'node-3.yaml', page.STATIC / 'index.html'\n"
         "print(*filter(lambda file: file.is_file(), (*files, *manifest.MANIFEST_PATHS)), sep='\\n')"
     )
-    files = subprocess.check_output([python, "-I", "-c", code], text=True).splitlines()
+    files = subprocess.check_output([installed_python, "-I", "-c", code], text=True).splitlines()
     assert [Path(file).name for file in files] == ["boot.sh", "node-3.yaml", "index.html", "slack-manifest.yaml"]
-    assert all(Path(file).is_relative_to(python.parents[1]) for file in files)
+    assert all(Path(file).is_relative_to(installed_python.parents[1]) for file in files)
 
 
 @pytest.mark.needs("namespaces")
-def test_charts_render_on_a_read_only_root(python: Path, sandbox: dict[str, str]) -> None:
+def test_charts_render_on_a_read_only_root(installed_python: Path, sandbox: dict[str, str]) -> None:
     chart_script = (
         "import io; from matplotlib.backends.backend_agg import FigureCanvasAgg; from matplotlib.figure import Figure\n"
         "figure = Figure(); figure.subplots().set_title('x'); out = io.BytesIO()\n"
         "FigureCanvasAgg(figure).print_png(out); print(out.getvalue()[1:4])"
     )
-    result = run(python, sandbox, "-c", chart_script)
+    result = run(installed_python, sandbox, "-c", chart_script)
     assert result.stdout.strip() == "b'PNG'", result.stderr
 
 
 @pytest.mark.needs("namespaces")
 async def test_bot_serves_and_stops_cleanly_on_a_read_only_root(
-    python: Path, sandbox: dict[str, str], unused_tcp_port: int
+    installed_python: Path, sandbox: dict[str, str], unused_tcp_port: int
 ) -> None:
     async with await LocalSlack.start(rates=False) as slack:
         env = {
@@ -192,7 +157,7 @@ async def test_bot_serves_and_stops_cleanly_on_a_read_only_root(
             "NETDIAG_HTTP_LISTEN": f"127.0.0.1:{unused_tcp_port}",
         }
         bot = await asyncio.create_subprocess_exec(
-            *command(python, "-m", "bot", "serve"), env=env, cwd="/", stderr=asyncio.subprocess.PIPE
+            *command(installed_python, "-m", "bot", "serve"), env=env, cwd="/", stderr=asyncio.subprocess.PIPE
         )
         try:
             await wait_until_ready(f"http://127.0.0.1:{unused_tcp_port}/readyz", bot)

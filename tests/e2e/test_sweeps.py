@@ -20,6 +20,8 @@ from netdiag_demo.slack import LocalSlack
 from netdiag_demo.slack.model import StoredMessage
 from tests.support.sweep_server import ROOT, run_server
 
+pytestmark = pytest.mark.integration
+
 HOSTS_YAML = "hosts: {here: {address: localhost, transport: local, sudo: false}}\n"
 SWEEPS_YAML = """\
 defaults: {{owner: alice, channel: {channel}, quiet: digest}}

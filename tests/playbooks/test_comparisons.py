@@ -75,6 +75,7 @@ class SlowReader:
         return replace(visit, taken=started_at, seconds=4) if isinstance(visit, Snapshot) else visit
 
 
+@pytest.mark.exhaustive(quick=5)
 @pytest.mark.parametrize("file", list_comparisons(), ids=lambda file: f"{file.parent.name}-{file.stem}")
 async def test_sequential_visits_give_the_same_cross_host_findings(file: Path) -> None:
     case, playbook, fleet = read_fleet(file)
@@ -121,6 +122,7 @@ def make_healthy_visits(playbook: str) -> Sequence[RetainedVisit]:
     return visits
 
 
+@pytest.mark.exhaustive(quick=5)
 @pytest.mark.parametrize("file", list_comparisons(), ids=lambda file: f"{file.parent.name}-{file.stem}")
 def test_adding_many_healthy_hosts_does_not_change_findings(file: Path) -> None:
     case, playbook, fleet = read_fleet(file)

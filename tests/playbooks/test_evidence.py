@@ -6,6 +6,7 @@ from tests.playbooks.evidence import make_table
 from tests.playbooks.shipped import SPECS, load_shipped
 
 
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize("name", SPECS)
 def test_a_fault_without_its_evidence_is_never_healthy(name: str) -> None:
     playbook = load_shipped()[name]

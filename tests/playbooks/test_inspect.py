@@ -35,6 +35,7 @@ def test_every_finding_has_a_command(name: str) -> None:
     assert {finding.id for finding in findings if not finding.inspect} <= WITHOUT_COMMAND
 
 
+@pytest.mark.exhaustive(quick=2)
 @pytest.mark.parametrize("name", HOST_PLAYBOOKS)
 def test_commands_enter_the_namespace_of_their_finding(name: str) -> None:
     for visit, finding in list_findings(name):

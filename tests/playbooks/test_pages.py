@@ -20,6 +20,7 @@ def pages() -> Mapping[str, str]:
     return build_pages()
 
 
+@pytest.mark.exhaustive(quick=2)
 @pytest.mark.parametrize("playbook", SPECS)
 def test_finding_page_has_its_title_example_and_cross_links(pages: Mapping[str, str], playbook: str) -> None:
     for finding in SPECS[playbook].findings:

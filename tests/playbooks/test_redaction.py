@@ -33,6 +33,7 @@ def summarize(report: HostReport) -> object:
     )
 
 
+@pytest.mark.exhaustive(quick=5)
 @pytest.mark.parametrize("file", RECORDED_CASES, ids=lambda file: f"{file.parent.name}-{file.stem}")
 def test_redacted_recording_gives_the_same_diagnosis(file: Path) -> None:
     playbook = load_shipped()[file.parent.name]

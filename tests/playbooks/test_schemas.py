@@ -36,6 +36,7 @@ def list_errors(schema: Draft202012Validator, document: Any) -> list[str]:
     return [f"{error.json_path}: {error.message}" for error in schema.iter_errors(document)]
 
 
+@pytest.mark.exhaustive
 def test_every_shipped_playbook_and_case_is_accepted(
     playbooks: Draft202012Validator, cases: Draft202012Validator
 ) -> None:

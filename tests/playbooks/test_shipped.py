@@ -101,6 +101,7 @@ def strip_types(value: Any) -> Any:
     return [strip_types(item) for item in value] if isinstance(value, list | tuple) else value
 
 
+@pytest.mark.exhaustive
 def test_shipped_playbooks_load_identically_without_type_checking() -> None:
     """Checking their expressions takes three quarters of the load time."""
     for spec in SPECS.values():

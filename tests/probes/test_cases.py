@@ -96,6 +96,7 @@ def _with_inserted_line(texts: Sequence[str], line: st.SearchStrategy[str]) -> s
     )
 
 
+@pytest.mark.exhaustive(quick=5)
 @pytest.mark.parametrize("name", PROBES)
 def test_parser_raises_only_parse_error_on_mutated_input(name: str) -> None:
     probe = PROBES[name]
@@ -114,6 +115,7 @@ def test_parser_raises_only_parse_error_on_mutated_input(name: str) -> None:
     check()
 
 
+@pytest.mark.exhaustive(quick=5)
 @pytest.mark.parametrize("name", PROBES)
 def test_parser_handles_very_large_output_quickly(name: str) -> None:
     """A megabyte of hostile output must not keep the bot busy."""
@@ -166,6 +168,7 @@ def _count_executed_lines(probe: Any, inputs: Sequence[Reading]) -> int:
     return count
 
 
+@pytest.mark.exhaustive(quick=5)
 @pytest.mark.parametrize("how", INPUT_MULTIPLIERS)
 @pytest.mark.parametrize("name", PROBES)
 def test_parser_steps_grow_linearly_with_the_input(name: str, how: str) -> None:

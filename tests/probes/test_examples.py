@@ -1,11 +1,14 @@
 """The examples of facts and the page that shows them match what the parsers now return for recorded output."""
 
+import pytest
+
 from bot.adapters.files.playbooks.fact_examples import read_fact_examples
 from bot.core.docs.facts_page import render_facts_page
 from bot.core.playbook.facts_catalog import make_catalog
 from tests.probes import examples
 
 
+@pytest.mark.exhaustive
 def test_examples_file_is_up_to_date() -> None:
     assert examples.FILE.read_text() == examples.render(), "`make docs` writes them anew"
 

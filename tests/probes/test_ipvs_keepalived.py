@@ -157,6 +157,7 @@ def parse_with_tenants(configuration: str, daemons: int) -> IpvsFacts:
     return parse([Reading(text=first_sample, uptime=1.0), Reading(text=table, uptime=2.0)], dependencies)
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("uses", [4, 90], ids=["many lines", "long lines"])
 def test_variables_cannot_exhaust_the_memory(uses: int) -> None:
     configuration = f"$A={'1. ' * 66}\n" + f"real_server {'$A' * uses}\n" * (20_000 // uses)
@@ -170,6 +171,7 @@ def test_variables_cannot_exhaust_the_memory(uses: int) -> None:
     assert not facts.tables["4026532000"].keepalived_config_complete
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     "configuration",
     ["protocol TCP\n" * 19_000, "virtual_server_group G {\nfd00::1-9000 80\n}\n" + format_service(head="group G")],
@@ -181,6 +183,7 @@ def test_daemons_share_one_budget_and_the_hosts_is_read_first(configuration: str
     assert tables["4026531840"].keepalived_config_complete
 
 
+@pytest.mark.exhaustive
 def test_wildcard_includes_are_charged_to_the_budget() -> None:
     files = {f"/{number:a>250}": [] for number in range(100)}
     files["/main"] = [(number, f"include /*{'[ab]' * 45}b*") for number in range(900)]

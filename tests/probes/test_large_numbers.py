@@ -23,7 +23,7 @@ from tests.shells import EACH_AWK
 
 LARGE_NUMBERS = (2**31 - 2, 2**31 + 1, 2**32 - 2, 2**63 - 2)
 """Just below each boundary, so that a rising counter crosses it."""
-CASES = yaml.safe_load(Path(__file__).with_name("large_numbers.yaml").read_text())
+CASES = yaml.load(Path(__file__).with_name("large_numbers.yaml").read_text(), yaml.CSafeLoader)
 GATHERS = {name: probe.gather for name, probe in catalog().items() if probe.gather}
 
 
@@ -49,6 +49,7 @@ def normalize(output: str, *, rounded: bool) -> list[list[str]]:
     return sorted(line.split() for line in output.splitlines())
 
 
+@pytest.mark.exhaustive
 def test_every_standalone_program_has_a_case() -> None:
     covered_programs = {program_of(case) for case in CASES}
     untested_programs = [
@@ -70,6 +71,7 @@ def test_a_program_that_cannot_be_extracted_is_an_error() -> None:
         list(programs_in("awk -f other.awk"))
 
 
+@pytest.mark.exhaustive
 def test_standalone_programs_keep_large_numbers(awk: Sequence[str], tmp_path: Path) -> None:
     failures = []
     for case in CASES:

@@ -92,6 +92,7 @@ def sort_ignoring_text(items: list[Any]) -> list[Any]:
     return sorted(items, key=lambda item: re.sub(r'"(?:[^"\\]|\\.)*"', "", json.dumps(item)))
 
 
+@pytest.mark.exhaustive(quick=5)
 @pytest.mark.parametrize("name", PROBES)
 def test_redaction_changes_only_the_names_in_the_facts(name: str) -> None:
     probe = PROBES[name]

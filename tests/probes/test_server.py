@@ -40,6 +40,7 @@ FPM = {
 OVERSIZED_CONFIG = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 backlog=9000;\n"}
 
 
+@pytest.mark.integration(quick=5)
 @pytest.mark.parametrize(
     ("process", "option", "files", "local", "backlog", "source"),
     [

@@ -17,6 +17,8 @@ from tests.status.consistency import wait_until_consistent
 from tests.status.team import APPROVAL_TTL_SECONDS, HOSTS, Team, open_team
 from tests.support.slack_bot import actions
 
+pytestmark = pytest.mark.integration
+
 FIRST_SEED = int(os.environ.get("STATUS_SEED") or 1)
 RUNS = int(os.environ.get("STATUS_RUNS") or 2)
 STEPS = int(os.environ.get("STATUS_STEPS") or 12)

@@ -67,6 +67,7 @@ def no_system_fonts() -> Iterator[None]:
     find_family.cache_clear()
 
 
+@pytest.mark.exhaustive
 @pytest.mark.usefixtures("cjk_font_installed")
 def test_a_name_is_drawn_with_an_installed_font_that_has_it() -> None:
     from bot.adapters.chart.canvas import Canvas, measure_width

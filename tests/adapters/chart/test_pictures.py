@@ -73,6 +73,7 @@ FLEETS = {
 }
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("name", FLEETS)
 async def test_a_fleet_of_any_size_is_one_picture_of_bounded_size(name: str) -> None:
     grid = FLEETS[name]
@@ -101,6 +102,7 @@ MEASURE_CASES = {
 }
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("name", MEASURE_CASES)
 async def test_changed_measures_are_drawn_as_one_picture(name: str) -> None:
     (picture,) = await ChartPainter().draw_digest(
@@ -115,6 +117,7 @@ async def test_series_with_fewer_than_two_points_is_not_drawn() -> None:
     assert await ChartPainter().draw_digest(make_digest({}), title="Nightly", zone="UTC") == []
 
 
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize("name", PASTS)
 async def test_a_history_is_one_picture(name: str) -> None:
     picture = await ChartPainter().draw_history(PASTS[name], zone="Europe/Berlin")
@@ -126,6 +129,7 @@ async def test_empty_history_produces_no_picture() -> None:
     assert await ChartPainter().draw_history(make_history(), zone="UTC") is None
 
 
+@pytest.mark.exhaustive
 async def test_history_is_drawn_despite_an_unknown_time_zone() -> None:
     assert await ChartPainter().draw_history(PASTS["all"], zone="Mars/Olympus") is not None
 
@@ -179,6 +183,7 @@ sys.exit(0 if picture else 1)
 """
 
 
+@pytest.mark.integration
 def test_it_draws_without_a_home_directory_and_leaves_nothing_behind(tmp_path: Path) -> None:
     temp = tmp_path / "tmp"
     temp.mkdir()

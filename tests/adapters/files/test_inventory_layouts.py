@@ -70,6 +70,7 @@ exit 255
 """
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("file", CASES, ids=lambda file: file.stem)
 def test_ssh_logins_match_those_that_ansible_uses(file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     case = write_case(file, tmp_path, monkeypatch)

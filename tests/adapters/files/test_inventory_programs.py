@@ -43,6 +43,7 @@ def write(file: Path, text: str) -> Path:
     return file
 
 
+@pytest.mark.integration
 def test_plugin_inventory_uses_ansible_or_suggests_an_export_command(directory: Path) -> None:
     file = write(directory / "generator.yml", BUILT_IN_PLUGIN)
     with pytest.raises(ConfigError, match="Install ansible-core, or run it elsewhere: ") as refusal:

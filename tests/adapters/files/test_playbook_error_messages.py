@@ -13,7 +13,7 @@ from bot.adapters.files.playbooks.load import lint_playbooks, list_all_notes, lo
 from tests import snapshots
 
 MISTAKES_FILE = Path(__file__).with_name("mistakes.yaml")
-MISTAKES: Mapping[str, Any] = yaml.safe_load(MISTAKES_FILE.read_text("utf-8"))
+MISTAKES: Mapping[str, Any] = yaml.load(MISTAKES_FILE.read_text("utf-8"), yaml.CSafeLoader)
 PROBES = probes.catalog()
 ACTIONS = actions.catalog()
 

@@ -202,6 +202,7 @@ async def test_full_alert_queue_returns_503(serve: Serve) -> None:
         assert MAX_QUEUED_DELIVERIES > 1
 
 
+@pytest.mark.exhaustive
 async def test_concurrent_alerts_are_all_stored(serve: Serve) -> None:
     async with serve() as http_server:
         bodies = [make_body(make_raw_alert(device=str(number)), group=f"g{number}") for number in range(30)]

@@ -14,6 +14,8 @@ import pytest
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.fakes.alerts import make_body, make_raw_alert
 
+pytestmark = pytest.mark.integration
+
 TOKEN = "s3cret-of-alertmanager"
 ALERTS = "channel: CHANNEL\ndefault: {host: '{instance}', playbooks: [clock]}\n"
 

@@ -16,6 +16,8 @@ from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.fakes.alerts import make_body, make_raw_alert
 from tests.support.running_bot import HOSTS, TOKEN, RunningBot, make_settings, start_bot
 
+pytestmark = pytest.mark.integration(quick=1)
+
 
 @pytest.fixture
 async def bot(tmp_path: Path, unused_tcp_port: int) -> AsyncIterator[RunningBot]:

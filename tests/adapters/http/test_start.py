@@ -180,6 +180,7 @@ INVALID_FILES = {
 }
 
 
+@pytest.mark.integration
 async def test_bot_starts_with_invalid_files_and_recovers_when_they_are_fixed(
     tmp_path: Path, unused_tcp_port: int
 ) -> None:

@@ -21,7 +21,7 @@ from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import START
 
 CARDS_FILE = Path(__file__).with_suffix(".yaml")
-_CARDS_DOCUMENT: Mapping[str, Any] = yaml.safe_load(CARDS_FILE.read_text("utf-8"))
+_CARDS_DOCUMENT: Mapping[str, Any] = yaml.load(CARDS_FILE.read_text("utf-8"), yaml.CSafeLoader)
 
 
 @dataclass(frozen=True, slots=True)

@@ -428,6 +428,7 @@ NOISE = st.sampled_from([*"*_~`'\"=,!?<>|&[] ", "<http://a|", "because", "again"
 THREADS = st.sampled_from([None, THREAD])
 
 
+@pytest.mark.exhaustive
 @settings(derandomize=True, max_examples=600)
 @given(st.sampled_from(VALID_INPUTS), st.lists(st.tuples(st.integers(0, 60), NOISE), max_size=4), THREADS)
 def test_a_damaged_command_raises_nothing_but_a_request_error(
@@ -439,6 +440,7 @@ def test_a_damaged_command_raises_nothing_but_a_request_error(
         assert parse_command(text, PLAYBOOKS, TARGETS, thread).to_text().startswith("/netdiag")
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("extra", ["xylophone", "zq7", "zq=7", "77q"])
 def test_extra_word_is_never_silently_dropped(extra: str) -> None:
     dropped = []

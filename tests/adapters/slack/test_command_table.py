@@ -21,7 +21,7 @@ from tests.fakes.notifications import message_text
 
 NAMED_COMMANDS = [spec for spec in COMMANDS if spec.name]
 REQUESTS = outcomes.read_requests(Path(__file__).with_name("requests.txt"))
-NEW_USER_REQUESTS = yaml.safe_load(Path(__file__).with_name("new_user_requests.yaml").read_text("utf-8"))
+NEW_USER_REQUESTS = yaml.load(Path(__file__).with_name("new_user_requests.yaml").read_text("utf-8"), yaml.CSafeLoader)
 LABEL_ANSWERED_BY = {
     "diagnose": "",  # the diagnosis form
     "again": "diagnose",  # the parser substitutes the thread's command
@@ -93,6 +93,7 @@ async def slack(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Local
         yield local_slack
 
 
+@pytest.mark.integration(quick=1)
 @pytest.mark.asyncio(loop_scope="module")
 @pytest.mark.parametrize("spec", NAMED_COMMANDS, ids=lambda spec: spec.name)
 async def test_a_command_admits_exactly_the_users_of_its_access_level(slack: LocalSlack, spec: CommandSpec) -> None:
@@ -128,6 +129,7 @@ async def test_common_technical_terms_get_a_relevant_answer(slack: LocalSlack, t
     assert answer in await find_answer(slack, "bob", text)
 
 
+@pytest.mark.integration
 @pytest.mark.asyncio(loop_scope="module")
 async def test_a_topic_button_runs_show_for_members_only(slack: LocalSlack) -> None:
     root = (await slack.post_as("carol", "#netops", "@netdiag show lb-1")).message

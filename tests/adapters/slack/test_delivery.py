@@ -18,6 +18,7 @@ from tests.fakes.store import MemoryStore
 from tests.support.slack_bot import MANIFEST, blocks_json, make_bot
 
 
+@pytest.mark.exhaustive
 async def test_burst_from_four_users_loses_and_duplicates_no_messages() -> None:
     result = await burst(speed=100)
     assert result.expected >= 20

@@ -263,6 +263,7 @@ HUGE_DIGEST = make_digest(
 )
 
 
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize(
     "made", [FULL_DIGEST, HUGE_DIGEST, make_digest(), make_digest(hosts={})], ids=["full", "crowd", "plain", "empty"]
 )
@@ -354,6 +355,7 @@ def test_nothing_that_a_host_prints_becomes_markup_in_a_digest(text: str) -> Non
         assert find_unescaped_markup(message.text, message.blocks) == []
 
 
+@pytest.mark.exhaustive
 @settings(max_examples=40)
 @given(st.text(max_size=200))
 def test_sweep_and_silence_lists_are_valid_for_arbitrary_text(text: str) -> None:

@@ -14,7 +14,7 @@ from tests.fakes.approval import build_change, make_conditions
 from tests.fakes.notifications import message_text
 from tests.support.slack_bot import actions, blocks_json
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")
+pytestmark = [pytest.mark.integration(quick=1), pytest.mark.asyncio(loop_scope="module")]
 RECORDING_BY_HOST = {"node-3": "node-3", "node-30": "node-1", "edge-node-3": "node-2"}
 
 

@@ -222,6 +222,7 @@ def is_typed_in_thread_as_target(text: str, word: str, command: Command) -> bool
     return text.startswith(outcomes.IN_THREAD) and f" {word} " in command.to_text()
 
 
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize("text", VALID_COMMANDS)
 def test_an_inserted_word_never_widens_a_change_and_is_never_dropped(text: str) -> None:
     [original] = list_changes(text)

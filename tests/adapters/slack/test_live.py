@@ -53,6 +53,8 @@ from tests.support.slack_bot import (
     request_diagnosis,
 )
 
+pytestmark = pytest.mark.integration(quick=1)
+
 CANCELLABLE_ACTIONS = ["change.details", "change.deny"]
 
 

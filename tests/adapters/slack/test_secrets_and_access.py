@@ -10,6 +10,8 @@ from bot.adapters.slack.views.forms import change_request as change_form
 from bot.engine.diagnosis.observe import Observer
 from tests.adapters.slack.whole_bot import run_whole_bot
 
+pytestmark = pytest.mark.integration(quick=1)
+
 CANARY = "CANARY"
 URLS = (f"http://u:{CANARY}@127.0.0.1:8080/", f"http://127.0.0.1:8080/a?code={CANARY}")
 COMMANDS = (

@@ -13,7 +13,7 @@ from bot.adapters.ssh.plan import LoginPlan, LoginPlanner
 from bot.core.hosts.host import Host
 from bot.core.hosts.ssh_arguments import parse_destination, parse_ssh_arguments
 
-DATA = yaml.safe_load(Path(__file__).with_name("configurations.yaml").read_text("utf-8"))
+DATA = yaml.load(Path(__file__).with_name("configurations.yaml").read_text("utf-8"), yaml.CSafeLoader)
 KNOWN_HOSTS = ("~/.ssh/known_hosts", "~/.ssh/known_hosts2")
 
 CASES = [

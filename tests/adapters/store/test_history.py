@@ -736,6 +736,7 @@ VISITS = st.lists(
 )
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("shared_store", ["sqlite"], indirect=True)
 @settings(max_examples=15)
 @given(visits=VISITS, days=st.lists(st.integers(0, 900), max_size=3))
@@ -832,6 +833,7 @@ async def test_a_visit_replaces_its_totals_and_adds_its_events_until_they_expire
     assert (await history.totals(["node-1"]), await history.events(["node-1"], since=START)) == ({}, {})
 
 
+@pytest.mark.exhaustive
 async def test_a_host_keeps_a_limited_number_of_totals_and_events(history: FleetHistory) -> None:
     await history.save_results(VisitResults(START, "r", [report_event(START, "sweep nightly")]))
     for number in range(1, MAX_EVENTS + 1):

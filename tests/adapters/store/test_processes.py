@@ -29,6 +29,8 @@ from tests.fakes.approval import ALICE, BOB, CAROL, build_change, make_pending_r
 from tests.fakes.clock import FakeClock
 from tests.fakes.permissions import make_world_readable
 
+pytestmark = pytest.mark.integration(quick=1)
+
 PEOPLE = (make_slack_account(ALICE), make_slack_account(BOB), make_slack_account(CAROL))
 
 

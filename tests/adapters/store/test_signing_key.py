@@ -59,6 +59,7 @@ KEY_FAILURES: dict[str, tuple[Callable[[Path], object], str, LogState]] = {
 }
 
 
+@pytest.mark.exhaustive(quick=2)
 @pytest.mark.parametrize("running", [False, True], ids=["before the start", "while it runs"])
 @pytest.mark.parametrize("loss", KEY_FAILURES)
 async def test_missing_key_blocks_only_changes_until_it_is_restored(tmp_path: Path, loss: str, running: bool) -> None:

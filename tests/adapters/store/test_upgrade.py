@@ -340,6 +340,7 @@ def open_and_kill_at(state: Path, statement_prefix: str) -> None:
     asyncio.run(Store.open(state, FakeClock()))
 
 
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize(
     ("schema", "word"),
     [

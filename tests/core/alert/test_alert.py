@@ -422,6 +422,7 @@ def test_a_flood_is_bounded_and_counted() -> None:
     assert len(title) < 100
 
 
+@pytest.mark.exhaustive
 def test_resolved_alerts_are_evicted_from_a_permanently_firing_group() -> None:
     """An alert that never ends (a watchdog) keeps its group's message open. Alerts beyond the first 500 still count."""
     watchdog = make_alert(alertname="Watchdog", instance="nowhere")

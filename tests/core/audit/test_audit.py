@@ -54,6 +54,7 @@ def test_the_hash_of_an_entry_does_not_change_from_version_to_version() -> None:
     assert LOG[0].hash == "663ce213831402e5f8c3d545e602139f865377550eeed257eba695788dbeb051"
 
 
+@pytest.mark.exhaustive
 def test_every_flipped_byte_of_every_entry_is_found_at_that_entry() -> None:
     mutation_count = 0
     for index, entry in enumerate(LOG):
@@ -77,6 +78,7 @@ def test_every_changed_digit_of_every_hash_is_found(field: str) -> None:
             assert verdict((*LOG[:index], changed, *LOG[index + 1 :])) == ("tampered", entry.seq)
 
 
+@pytest.mark.exhaustive
 def test_every_changed_digit_of_every_signature_is_found() -> None:
     for index, checkpoint in enumerate(CHECKPOINTS):
         for offset in range(128):

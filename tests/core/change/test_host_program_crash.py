@@ -95,6 +95,7 @@ def crash_and_check(root: Path, call_number: int, *, reversible: bool) -> Change
     return outcome.state
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("reversible", [True, False], ids=["reversible", "irreversible"])
 def test_change_killed_at_any_point_runs_at_most_once_with_a_true_outcome(
     host: FileHost, tmp_path: Path, reversible: bool

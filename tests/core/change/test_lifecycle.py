@@ -60,6 +60,7 @@ def test_random_lifecycle_preserves_the_invariants() -> None:
     run_state_machine_as_test(Lifecycle, settings=IN_MEMORY_SETTINGS)
 
 
+@pytest.mark.exhaustive
 def test_random_lifecycle_preserves_the_invariants_on_a_real_store() -> None:
     run_state_machine_as_test(OnDiskLifecycle, settings=ON_DISK_SETTINGS)
 

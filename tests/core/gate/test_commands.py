@@ -59,6 +59,7 @@ def list_command_ids(path: Path) -> tuple[str, ...]:
     return tuple(re.findall(r"\t\w+\|([^|]+)", format_change_request("check", plan_case(path), CATALOG)))
 
 
+@pytest.mark.exhaustive(quick=2)
 @pytest.mark.parametrize("action", sorted(CATALOG.keys() - {"script.run"}))  # it has declarations instead of rules
 def test_the_suggested_rules_allow_a_plan_and_its_revert(gate: GateHost, action: str) -> None:
     paths = [path for path in CASES_WITH_PLAN if path.parent.name == action]

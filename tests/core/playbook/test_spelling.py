@@ -19,6 +19,7 @@ def test_known_names_match_those_that_the_probes_read() -> None:
     assert set(IPV6_COUNTERS) == {name for name in COUNTERS if name.startswith(("Ip6", "Icmp6", "Udp6"))}
 
 
+@pytest.mark.exhaustive
 def test_real_kernel_names_are_not_flagged_as_typos_of_each_other() -> None:
     for known_names in (COUNTERS, SETTINGS):
         assert {name for name in known_names if find_misspelt(name, known_names - {name})} <= SIMILAR_NAMES

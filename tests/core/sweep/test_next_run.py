@@ -279,6 +279,7 @@ def play_steps(simulated_bot: SimulatedBot, steps: list[tuple[str, int]]) -> Ite
         yield step_kind
 
 
+@pytest.mark.exhaustive
 @settings(max_examples=300)
 @given(SWEEPS, st.sampled_from(START_TIMES), STEPS)
 def test_crashes_and_clock_jumps_neither_lose_nor_duplicate_runs(

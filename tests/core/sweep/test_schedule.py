@@ -225,6 +225,7 @@ def brute_force_due_times(
     return due
 
 
+@pytest.mark.exhaustive
 @settings(max_examples=75)
 @given(st.sampled_from(DST_TRANSITIONS), cron_fields(0, 59), cron_fields(0, 23), st.integers(0, 59))
 @example(DST_TRANSITIONS[0], ("30", frozenset({30})), ("2", frozenset({2})), 0)

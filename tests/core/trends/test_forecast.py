@@ -151,6 +151,7 @@ def test_leak_after_one_reset_has_only_possible_confidence() -> None:
     assert "reset" in forecast.reason
 
 
+@pytest.mark.exhaustive
 @given(SEEDS, st.floats(0, 24), st.floats(2.2, 8.5), st.floats(1.05, 3))
 @PROPERTY_SETTINGS
 def test_daily_cycle_is_not_extrapolated(seed: int, phase: float, days: float, room: float) -> None:

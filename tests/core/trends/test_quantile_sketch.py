@@ -3,6 +3,7 @@
 import random
 from datetime import UTC, datetime, timedelta
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -66,6 +67,7 @@ def test_sketch_is_exact_within_its_capacity(hosts: list[list[Point]]) -> None:
     assert compute_role_baseline("role:web", "k", sketch, NOW) == compute_baseline("role:web", "k", all_points, NOW)
 
 
+@pytest.mark.exhaustive
 @settings(max_examples=60)
 @given(hosts=host_series(), full=st.integers(2, 40), room=st.integers(2, 20))
 def test_compacted_sketch_stays_within_its_error_bound(hosts: list[list[Point]], full: int, room: int) -> None:
@@ -82,6 +84,7 @@ def test_compacted_sketch_stays_within_its_error_bound(hosts: list[list[Point]],
         assert not exceeds_error(weighted_values, value, quantile, sketch.max_rank_error), (quantile, value)
 
 
+@pytest.mark.exhaustive
 def test_large_fleet_has_a_small_error_and_bounded_memory() -> None:
     rng = random.Random(7)
     hosts = [

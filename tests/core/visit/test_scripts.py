@@ -79,6 +79,7 @@ def test_long_scripts_are_detected(line: str, lines: int, found: list[int]) -> N
     assert find_long_scripts(f"SCRIPT = f'''\n{line * lines}'''") == found
 
 
+@pytest.mark.exhaustive
 def test_no_python_string_holds_a_long_script() -> None:
     files = (ROOT / "bot").rglob("*.py")
     assert [f"{file}:{line}" for file in files for line in find_long_scripts(file.read_text("utf-8"))] == []

@@ -319,6 +319,7 @@ def test_only_a_correctly_framed_section_yields_facts(stdout: bytes) -> None:
     assert isinstance(outcome, Unknown) or framed_section
 
 
+@pytest.mark.exhaustive
 @given(st.integers(min_value=0), st.text(max_size=50))
 def test_a_section_is_read_as_it_was_printed(status: int, text: str) -> None:
     mark = f"\n@{NONCE}"

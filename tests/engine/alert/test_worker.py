@@ -329,6 +329,7 @@ DELIVERIES = (
 REPEATABLE_CRASH_POINTS = ("after diagnose", "before put_value", "before update_index")
 
 
+@pytest.mark.exhaustive
 async def test_crash_at_any_call_loses_and_duplicates_nothing() -> None:
     """Crash at each call of the store, the chat or the operations, before or after it. Alertmanager tries again."""
     call_number = 1
@@ -423,6 +424,7 @@ async def test_pending_change_is_not_proposed_again_for_an_alert(fixable: Fixabl
     assert record.change.requester == "alice"
 
 
+@pytest.mark.exhaustive
 async def test_proposed_change_gets_a_thread_despite_a_crash_at_any_write(tmp_path: Path) -> None:
     """Everything that an attempt proposed before it was killed gets a thread, and nothing is proposed twice."""
     call_number = 1

@@ -226,6 +226,7 @@ async def test_the_terminal_waits_until_the_claim_of_a_dead_process_ends(world: 
     )
 
 
+@pytest.mark.integration
 async def test_a_killed_approver_does_not_block_the_host(tmp_path: Path) -> None:
     """With no bot running, the next command settles what it left, from the host's own ledger."""
     world = slow_world(tmp_path)

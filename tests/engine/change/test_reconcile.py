@@ -273,6 +273,7 @@ async def crash_at_every_call(root: Path, first: int, *, follows: bool) -> list[
     return [outcome for outcome in await asyncio.gather(*crash_runs) if outcome is not None]
 
 
+@pytest.mark.exhaustive
 async def test_change_runs_at_most_once_and_settles_after_a_crash_at_any_point(tmp_path: Path) -> None:
     """Die before every awaited call between approval and end that changes something. Then start a new bot and check."""
     outcomes = await crash_at_every_call(tmp_path, 1, follows=True)

@@ -340,6 +340,7 @@ def test_the_text_table_is_aligned() -> None:
     assert lines[0].split() == list(HEADINGS)
 
 
+@pytest.mark.integration
 def test_pods_command_prints_json_and_a_table(tmp_path: Path) -> None:
     inventory_dir = write_recorded_inventory(tmp_path / "inventory")
     argv = [

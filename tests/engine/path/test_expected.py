@@ -111,6 +111,7 @@ async def test_path_fault_resolves_only_on_success_or_when_no_longer_expected() 
     assert [item.news.value for item in (await sweep(fleet)).items] == ["resolved"]
 
 
+@pytest.mark.exhaustive
 async def test_slow_path_is_reported_once_it_has_a_baseline() -> None:
     shell = StubShell()
     fleet = make_fleet(shell, EXPECTED)

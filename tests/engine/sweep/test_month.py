@@ -316,6 +316,7 @@ def list_updates(month: Month, channel: str) -> Iterator[tuple[datetime, Key, st
             yield from ((by_key[key], (host, unreadable_host_fingerprint(host)), "resolved") for host in digest.sighted)
 
 
+@pytest.mark.exhaustive
 async def test_first_days_report_each_fault_change_once_and_on_time(month: Month) -> None:
     await simulate(month, until=at(5))
     for channel in (NET_CHANNEL, DBA_CHANNEL):

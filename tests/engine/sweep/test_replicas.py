@@ -115,6 +115,7 @@ def assert_posted_once(fleet: FakeFleet, pause_point: object) -> None:
     ], pause_point
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("first", [0, 1], ids=["the first is held up", "the second is held up"])
 async def test_updates_are_posted_once_wherever_one_replica_stalls(stores: Sequence[Store], first: int) -> None:
     """The second time with the store in memory, which passes the same tests as the real one and takes less time."""

@@ -176,6 +176,7 @@ async def test_runs_missed_by_a_forward_clock_jump_record_the_reason(
     assert len(missed) == step // 900 - 1
 
 
+@pytest.mark.exhaustive(quick=1)
 async def test_sweeps_keep_running_after_a_fast_clock_is_corrected(history: FleetHistory, clock: FakeClock) -> None:
     bot = make_scheduler(history, clock, SWEEP)
     await bot.poll()
@@ -195,6 +196,7 @@ async def test_sweeps_keep_running_after_a_fast_clock_is_corrected(history: Flee
     assert set((await run_phases(history)).values()) == {"told"}
 
 
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize("night", [datetime(2030, 3, 30, 21, tzinfo=UTC), datetime(2030, 10, 26, 21, tzinfo=UTC)])
 @pytest.mark.parametrize("text", ["30 2 * * *", "*/15 * * * *", "0 */2 * * *", "5,35 1-3 * * *"])
 async def test_runs_happen_once_across_dst_restarts_and_clock_steps(night: datetime, text: str) -> None:
@@ -316,6 +318,7 @@ async def test_manual_run_is_refused_while_one_is_in_progress(history: FleetHist
 # --- a process that dies ---------------------------------------------------------------------------------------------
 
 
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize(("write", "after"), [(1, False), (2, False), (3, False), (4, False), (5, False), (5, True)])
 async def test_run_is_resumed_after_a_crash_at_any_write(
     stores: Stores, clock: FakeClock, write: int, after: bool
@@ -438,6 +441,7 @@ async def test_run_stops_when_another_process_takes_it_over(
 # --- errors ----------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize(
     ("fault", "reason"),
     [
