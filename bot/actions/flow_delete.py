@@ -36,7 +36,8 @@ def plan(params: FlowDelete, snapshot: Snapshot) -> Plan | Refused:
         if is_named(params.service, f"{flows.service}/udp") and is_named(params.backend, f"{flows.backend}/udp")
     ]
     if not groups:
-        return Refused(f"no active conntrack entry for UDP maps {params.service} to {params.backend}")
+        # The probe misses a flow whose client is pausing between its retries.
+        return Refused(f"no active conntrack entry for UDP maps {params.service} to {params.backend}", unread=True)
     if len(groups) > 1:
         choices = format_first_names([f"`service={flows.service} backend={flows.backend}`" for flows in groups])
         return Refused(f"several groups of conntrack entries match. Name one of {choices}")
@@ -94,6 +95,7 @@ ACTION = Action(
     title="Delete stale UDP flows",
     params=FlowDelete,
     reads=("tracked_flows",),
+    may_read=("netns",),  # without it, the probe does not notice a pod whose requests go unanswered
     plan=plan,
     guide=Guide(
         risk="low; it counts as high, because it cannot be rolled back",

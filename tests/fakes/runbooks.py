@@ -80,13 +80,17 @@ class RunbookHost:
         # The automatic rollback must not overtake a test that is paused by a busy machine.
         return make_change("script.run", plan, next(IDS)).model_copy(update={"confirm_within": 60})
 
-    def send(self, verb: Literal["apply", "confirm", "inquire"], change: Change) -> host_response.HostResponse:
+    def send(
+        self, verb: Literal["precheck", "apply", "confirm", "inquire"], change: Change
+    ) -> host_response.HostResponse:
         now = int(time.time())
         layout = self.gate.layout
         if self.gated:
             program = format_change_request(verb, change, ACTIONS, NONCE, now)
         elif verb == "apply":
             program = host_program.compose_apply_program(change, nonce=NONCE, now=now, layout=layout)
+        elif verb == "precheck":
+            program = host_program.compose_precheck_program(change, nonce=NONCE, layout=layout)
         elif verb == "confirm":
             program = host_program.compose_confirm_program(change, nonce=NONCE, layout=layout)
         else:

@@ -13,7 +13,7 @@ from bot.core.change.policy import RISK_ORDER
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.report.report import Offer
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.preflight import add_planning_facts, add_probe_facts
+from bot.engine.change.preflight import add_planning_facts, add_probe_facts, find_failed_precondition
 from bot.engine.change.propose import plan_offer
 
 
@@ -37,6 +37,10 @@ async def find_new_objection(context: ChangeContext, host: Host, change: Change)
     try:
         async with asyncio.timeout(REPLAN_SECONDS):
             plan = await plan_again(context, host, Offer(action=change.action, params=change.with_))
+            if isinstance(plan, Refused) and plan.unread:
+                # Waiting for the missing evidence is pointless if the target itself is gone.
+                reason = await find_failed_precondition(context, host, change)
+                return Refused(reason) if reason else plan
     except TimeoutError:
         return Refused(f"reading the host took more than {REPLAN_SECONDS} s", unread=True)
     if isinstance(plan, Refused):

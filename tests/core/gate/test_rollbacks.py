@@ -10,6 +10,7 @@ from bot.actions._common import enter_namespace
 from bot.core.change.change import Change, Plan
 from bot.core.gate.change_requests import format_change_request
 from bot.core.gate.requests import REINSTALL_ADVICE
+from bot.core.gate.table import write_table
 from bot.core.hosts.host import Inventory
 from bot.core.report.report import Offer
 from bot.engine.change.namespace_entry import reenter_namespace
@@ -96,3 +97,11 @@ async def test_a_gate_of_0_4_0_gets_all_three_timeouts(tmp_path: Path) -> None:
         offer = Offer(action="ipvs.timeouts", params={"netns": "host", "tcpfin": 30})
         proposal = await bot.propose(NO_FINDING, offer, make_snapshot({}), host, REQUESTER, "r1", "")
     assert (proposal.refused, proposal.commands) == (None, (("ipvsadm", "--set", "900", "30", "300"),))
+
+
+@pytest.mark.needs("git")
+def test_the_gate_still_knows_every_command_of_0_4_0(tmp_path: Path) -> None:
+    """Stored changes and the ledger name their commands by these rows."""
+    released = install_released_gate(tmp_path, "517cfc4b").root / "current/table"
+    command_rows = {row for row in released.read_text().splitlines() if row.startswith("command\t")}
+    assert command_rows - set(write_table(CATALOG.values()).splitlines()) == set()

@@ -67,6 +67,16 @@ def test_a_script_runs_once_and_so_does_its_rollback(host: RunbookHost) -> None:
     assert host.logged() == [FIX_LOG_LINE, "unfix 80"]
 
 
+def test_a_precheck_runs_no_script_and_knows_what_can_be_rolled_back(host: RunbookHost) -> None:
+    install_scripts(host)
+    change = host.propose("fix", port=80)
+    assert host.send("precheck", change) == host_response.Ready()
+    assert isinstance(host.send("precheck", revert(change)), host_response.Stale)
+    assert isinstance(host.run(change), host_response.Confirmed)
+    assert host.send("precheck", revert(change)) == host_response.Ready()
+    assert host.logged() == [FIX_LOG_LINE]
+
+
 def test_an_earlier_run_can_be_rolled_back_after_a_later_one(debian: RunbookHost) -> None:
     install_scripts(debian)
     first = debian.propose("fix", port=80)

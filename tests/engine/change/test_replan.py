@@ -69,6 +69,16 @@ async def test_a_change_waits_while_its_safety_cannot_be_read(world: ChangeHarne
     assert "could not check that the change is still safe" in result.reason
 
 
+async def test_a_change_does_not_wait_for_evidence_once_its_precondition_fails(world: ChangeHarness) -> None:
+    change = await approve_replanned_change(world)
+    set_action(world, Refused("the flow was not seen", unread=True))
+    world.host.value.write_text("gone")
+    record = await world.bot().apply_one(change)
+    assert isinstance(record, ChangeRecord)
+    assert record.state is ChangeState.STALE
+    assert record.reason.endswith("the value is gone, not old")
+
+
 async def test_a_rollback_is_not_planned_again(world: ChangeHarness) -> None:
     change = await approve_replanned_change(world)
     await world.bot().apply_one(change)
