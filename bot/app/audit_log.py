@@ -13,7 +13,7 @@ from bot.core.audit import AuditEvent
 from bot.core.people import Actor
 from bot.core.timestamps import format_timestamp
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.store import StoreUnavailable
+from bot.engine.read_log import try_append
 from bot.settings import Settings
 
 
@@ -43,8 +43,5 @@ async def open_audit_log(settings: Settings) -> AsyncIterator[AuditLog]:
 
 async def log_read(store: Store, clock: Clock, actor: Actor, subject: str) -> str:
     """Record a read of the audit log. Returns any error as text: an unwritable store must not prevent reading."""
-    try:
-        await store.append([AuditEvent("LogRead", actor.key, format_timestamp(clock.now()), None, {"what": subject})])
-    except StoreUnavailable as error:
-        return str(error)
-    return ""
+    event = AuditEvent("LogRead", actor.key, format_timestamp(clock.now()), None, {"what": subject})
+    return await try_append(store, [event])

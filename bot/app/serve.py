@@ -3,7 +3,9 @@
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
+from dataclasses import replace
 from functools import partial
+from importlib import import_module
 
 from bot.adapters.files.alerts import FileAlerts
 from bot.adapters.http.health import ReadinessCheck
@@ -24,7 +26,7 @@ from bot.core.change.action_help import describe_action
 from bot.core.change.approvers import find_slack_id
 from bot.core.change.change_request import DirectChangeRequest, parse_change_request
 from bot.core.change.notices import OnCallKind
-from bot.core.change.policy import slack_usergroups
+from bot.core.change.policy import is_named_approver, slack_usergroups
 from bot.core.faults.silence import parse_silence
 from bot.core.hosts.selector import select_hosts
 from bot.core.hosts.url import refuse_url_secrets
@@ -74,6 +76,8 @@ async def _run_components(  # noqa: PLR0917 - as for `run_bot`
 ) -> None:
     from bot.adapters.chart import ChartPainter  # noqa: PLC0415 - load the drawing library only when needed
 
+    # The first visit would otherwise load the SSH library in the event loop, while Slack waits for acknowledgements.
+    await asyncio.to_thread(import_module, "bot.adapters.ssh.remote")
     settings = app.settings
     assert settings.slack_bot_token is not None
     assert settings.slack_app_token is not None
@@ -87,6 +91,7 @@ async def _run_components(  # noqa: PLR0917 - as for `run_bot`
         settings.slack_api_url,
         lambda: slack_usergroups(policy.policy()),
         lambda method, outcome: app.meter.count("slack_calls", method=method, outcome=outcome),
+        is_named_approver=lambda actor: is_named_approver(policy.policy(), actor),
     )
     app.directory.directories["slack"] = directory
     catalog = Catalog(
@@ -214,8 +219,7 @@ async def read_timeline(app: App, target: str, since: str, actor: Actor) -> Time
     hosts = select_hosts(app.inventory, target)
     start = parse_since(since, app.clock.now())
     timeline = await app.timeline_reader().read(hosts, start)
-    await app.log_read(actor, f"the timeline of {target}")
-    return timeline
+    return replace(timeline, unlogged=await app.log_read(actor, f"the timeline of {target}"))
 
 
 def list_channel_uses(app: App, routes: FileAlerts, channel: str) -> Sequence[ChannelUse]:

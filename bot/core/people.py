@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 USER_NOT_FOUND_ERRORS = ("user_not_found", "user_not_visible")
+GROUP_NOT_FOUND_ERRORS = ("no_such_subteam", "plan_upgrade_required")
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,6 +41,8 @@ class AccountStatus:
     ineligible_reason: str = ""
     usergroups: frozenset[str] = frozenset()
     lookup_error: str = ""
+    unread_usergroups: tuple[tuple[str, str], ...] = ()
+    """The user groups of the policy that could not be read, each with the error. They have no members."""
 
     @property
     def is_unverified(self) -> bool:

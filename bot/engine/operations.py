@@ -50,6 +50,7 @@ from bot.engine.change.offers import list_planning_probes, propose_offers
 from bot.engine.change.path_fixes import add_flow_proposals, add_proposals
 from bot.engine.change.request import list_targets
 from bot.engine.change.service import ChangeService
+from bot.engine.compute import MAX_INLINE_ROWS, compute, is_large_visit
 from bot.engine.diagnosis.compare import add_stored_events
 from bot.engine.diagnosis.longer_visit import WINDOW_FACTOR
 from bot.engine.diagnosis.observe import HostReader, Observer, visit_hosts
@@ -74,6 +75,7 @@ from bot.engine.pinned import pin_files
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import HoldReason
 from bot.engine.ports.store import StorePort, StoreUnavailable
+from bot.engine.read_log import try_append
 from bot.engine.show.read import TopicReader, choose_namespace, count_host
 from bot.engine.show.topics import require_topic
 from bot.engine.status import read_still_open
@@ -139,12 +141,13 @@ class OperationsService:
             if not isinstance(visit, Snapshot):
                 return report
             quotes[host.name] = visit.quotes
-            leads[host.name] = list_leads(visit) if request.with_leads else ()
+            is_large = is_large_visit(visit)
+            leads[host.name] = await compute(is_large, list_leads, visit) if request.with_leads else ()
             report = await path_reader.find_causes(host, report)
             if history is not None:
                 report = await ConfigHistory(self.observer, history, self.store).add_evidence(host, report)
             if report.findings:
-                visits[host.name] = pack_snapshot(visit, planning_probes)
+                visits[host.name] = await compute(is_large, pack_snapshot, visit, planning_probes)
             return report
 
         async def propose(host: Host, report: HostReport) -> HostReport:
@@ -184,7 +187,7 @@ class OperationsService:
         host_reports = exclude_expected_findings(plan, path_reader.link_causes(host_reports), silences, now)
         host_reports = await asyncio.gather(*map(propose, plan.hosts, host_reports))
         report = build_report(plan, host_reports, self.clock.now())
-        await record_run(self.store, request, report)
+        unlogged = await record_run(self.store, request, report)
         if self.fault_history is not None:
             await self.fault_history.record_result(plan, report)
             with suppress(StoreUnavailable):
@@ -200,6 +203,7 @@ class OperationsService:
                 )
         if request.with_leads:
             report = await pinned_service._lead_finder.add_to_report(report, leads, path_reader.index_reports())
+        report = report.model_copy(update={"unlogged": unlogged})
         # Quoted lines are added last, so that nothing that is stored or posted has them.
         return add_quoted_lines(report, quotes) if request.quote_logs else report
 
@@ -237,8 +241,7 @@ class OperationsService:
             request, on_progress, full_observer, PODS_PROBES, build_pods_table, summarize_pods
         )
         report = PodsReport(**fields, hosts=host_tables)
-        await self._log_view(request.actor, report, "pods")
-        return report
+        return report.model_copy(update={"unlogged": await self._log_view(request.actor, report, "pods")})
 
     async def count(self, kind: str, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> CountsReport:
 
@@ -257,13 +260,16 @@ class OperationsService:
         )
         fields, hosts = await self._tabulate(request, on_progress, reader, (), build_table, summarize)
         if topic.identify:
-            fields["comparison"] = compare_hosts(hosts, topic.identify, is_ordered=topic.is_ordered)
+            is_large = sum(len(host.rows) for host in hosts) > MAX_INLINE_ROWS
+            fields["comparison"] = await compute(
+                is_large, compare_hosts, hosts, topic.identify, is_ordered=topic.is_ordered
+            )
         report = CountsReport(
             **fields, schema_=f"netdiag.{topic.name}/1", thing=topic.name, match=match, netns=netns, hosts=hosts
         )
         view = topic.name if report.is_table else "show"
-        await self._log_view(request.actor, report, view, topic=topic.name, match=match, netns=netns)
-        return report
+        unlogged = await self._log_view(request.actor, report, view, topic=topic.name, match=match, netns=netns)
+        return report.model_copy(update={"unlogged": unlogged})
 
     async def _tabulate(  # noqa: PLR0917
         self,
@@ -281,7 +287,7 @@ class OperationsService:
         on_progress(RunProgress(run, 0, len(hosts), "reading " + shorten_names([host.name for host in hosts])))
 
         async def on_visit(host: Host, visit: VisitResult) -> None:
-            results[host.name] = build_table(host, visit)
+            results[host.name] = await compute(is_large_visit(visit), build_table, host, visit)
             on_progress(RunProgress(run, len(results), len(hosts), f"{host.name}: {summarize(results[host.name])}"))
 
         await visit_hosts(observer, hosts, probes, concurrency=self.concurrency, on_visit=on_visit)
@@ -290,13 +296,12 @@ class OperationsService:
         tables = tuple(results[host.name] for host in hosts)
         return {**fields, "asker": request.actor.key, "target": request.target}, tables
 
-    async def _log_view(self, actor: Actor, report: PodsReport | CountsReport, view: str, **details: str) -> None:
-        """Log the read. A store outage is ignored: only changes require the audit log."""
+    async def _log_view(self, actor: Actor, report: PodsReport | CountsReport, view: str, **details: str) -> str:
+        """Log the read. Returns why it was not logged, or ""."""
         data = {"run": report.run, "target": report.target, "view": view, "hosts": [host.host for host in report.hosts]}
         data |= {name: sanitize_text(value) for name, value in details.items() if value}
         event = AuditEvent("HostsRead", actor.key, report.started, None, data)
-        with suppress(StoreUnavailable):
-            await self.store.append([event, *host_key_events(actor, report)])
+        return await try_append(self.store, [event, *host_key_events(actor, report)])
 
     async def trace_path(
         self, question: PathQuestion, actor: Actor, on_progress: Callable[[RunProgress], None]
@@ -309,7 +314,7 @@ class OperationsService:
         report = await pinned_service._path_service.trace(
             question, actor, on_progress, may_leave=lambda: self._is_policy_user(actor)
         )
-        await record_path(self.store, actor, report)
+        report = report.model_copy(update={"unlogged": await record_path(self.store, actor, report)})
         if question.with_leads:
             report = await pinned_service._lead_finder.add_to_path(report)
         if actor.kind == "assistant":

@@ -17,6 +17,7 @@ from bot.adapters.slack.views.card_progress import WORDINGS
 from bot.core.change.action_help import describe_action
 from bot.core.change.approval import ChangeState
 from bot.core.change.change_request import DirectChangeRequest, parse_change_request
+from bot.core.change.policy import is_named_approver
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Host, Inventory
 from netdiag_demo.slack import LocalSlack, StoredMessage
@@ -119,11 +120,21 @@ def make_fast_queue(speed: float) -> CallQueue:
 
 
 def make_bot(
-    slack: LocalSlack, store: MemoryStore, clock: FakeClock, queue: CallQueue | None = None, **tuning: Any
+    slack: LocalSlack,
+    store: MemoryStore,
+    clock: FakeClock,
+    queue: CallQueue | None = None,
+    usergroups: tuple[str, ...] = (),
+    **tuning: Any,
 ) -> Bot:
     operations = FakeOperations(store, clock)
     api, directory = create_slack_clients(
-        slack.bot_token, slack.app_token, slack.api_url, queue=queue or make_fast_queue(50)
+        slack.bot_token,
+        slack.app_token,
+        slack.api_url,
+        lambda: usergroups,
+        queue=queue or make_fast_queue(50),
+        is_named_approver=lambda actor: is_named_approver(operations.policy(), actor),
     )
     front = SlackFront(
         api,

@@ -42,6 +42,7 @@ from bot.adapters.slack.session import CallObserver, clean_environment
 from bot.adapters.slack.socket_mode import SocketConnection
 from bot.adapters.slack.views import answers
 from bot.core.audit import ChainHead
+from bot.core.people import Actor
 from bot.engine.audit_activity import read_activity
 from bot.engine.change.notices import NoticeService
 from bot.engine.lease import RENEWAL_SECONDS
@@ -53,6 +54,8 @@ from bot.engine.retry import Backoff, RetryUntilAvailable
 log = structlog.get_logger()
 SLOW_KINDS = frozenset({"run", "watch", "interrupted", "wish", "targets"})
 """Kinds of jobs in the slow lane of the inbox, so that clicks never wait behind them."""
+QUERY_KINDS = frozenset({"ask", "home"})
+"""Kinds of jobs that are usually quick, but can wait for the rate limit of reads. They have a lane of their own."""
 OTHER_CONNECTIONS_TEXT = (
     "Slack counted {} connections at the last reconnect. The others are stale or belong to another process, and Slack"
     " may send requests to them"
@@ -201,7 +204,7 @@ class SlackFront:
         }
         if notices and self._notices:
             handlers["notice"] = NoticeClicks(api, store, directory, notices, self._notices).handle
-        self._inbox = Inbox(store, handlers, SLOW_KINDS, clock=clock, bot=bot)
+        self._inbox = Inbox(store, handlers, SLOW_KINDS, clock=clock, bot=bot, queries=QUERY_KINDS)
         self._listener = SlackListeners(
             api, self._inbox, catalog, store, name, self._runs.active, self._tuning.docs_url, parts.history
         )
@@ -332,7 +335,9 @@ class SlackFront:
             for slow, worker_count in ((True, self._tuning.run_workers), (False, self._tuning.click_workers)):
                 for _ in range(worker_count):
                     tasks.create_task(self._inbox.work(slow=slow))
-            tasks.create_task(self._inbox.work_on_watches())
+            for _ in range(self._tuning.click_workers):
+                tasks.create_task(self._inbox.work_on_queries())
+            tasks.create_task(self._inbox.work_without_queuing())
             tasks.create_task(report_queued_jobs(self._api, self._inbox))
 
     async def _keep_resuming(self) -> None:
@@ -376,6 +381,7 @@ def create_slack_clients(
     on_call: CallObserver | None = None,
     *,
     queue: CallQueue | None = None,
+    is_named_approver: Callable[[Actor], bool] = lambda _actor: False,
 ) -> tuple[SlackApi, SlackDirectory]:
     """Create the client and the user directory without connecting, because the engine needs the directory first.
 
@@ -383,7 +389,7 @@ def create_slack_clients(
     the method and outcome of each Web API call. `queue` overrides the default rate limits.
     """
     api = SlackApi(bot_token, app_token, base_url, on_call, queue)
-    return api, SlackDirectory(api, usergroups)
+    return api, SlackDirectory(api, usergroups, is_named_approver)
 
 
 def make_authorizer(api: SlackApi) -> Callable[..., Awaitable[Any]]:

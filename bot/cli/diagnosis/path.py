@@ -92,6 +92,7 @@ def path(
                 )
 
     report = run_coroutine(work)
+    terminal.warn_unlogged(report.unlogged)
     if save is not None and report.capture is not None:
         # the headers reveal who talks to whom, so only the owner may read the file
         with open(save, "wb", opener=lambda name, flags: os.open(name, flags, 0o600)) as file:

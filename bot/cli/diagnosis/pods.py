@@ -64,6 +64,7 @@ def pods(
                 return await app.operations.read_pods(RunRequest(terminal_actor(), target), on_progress)
 
     report = run_coroutine(work)
+    terminal.warn_unlogged(report.unlogged)
     if output is Format.JSON:
         terminal.print_document(report.document())
     else:

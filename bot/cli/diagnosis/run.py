@@ -109,6 +109,7 @@ def run(
     from bot.cli.views.report import render_report  # noqa: PLC0415
     from bot.core.report.report import report_exit_status  # noqa: PLC0415
 
+    terminal.warn_unlogged(report.unlogged)
     if output is Format.JSON:
         terminal.print_document(report.document())
     else:

@@ -150,6 +150,7 @@ def print_counts(
                 return await app.operations.count(kind, request, on_progress)
 
     report = run_coroutine(work)
+    terminal.warn_unlogged(report.unlogged)
     if output is Format.JSON:
         terminal.print_document(report.document())
     elif report.is_table:

@@ -15,7 +15,7 @@ from bot.core.durations import format_exact_duration
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import selector_includes, term_matches
 from bot.core.hosts.window import TimeWindow, open_window_reason
-from bot.core.people import AccountStatus, Actor
+from bot.core.people import GROUP_NOT_FOUND_ERRORS, AccountStatus, Actor
 from bot.core.report.report import Risk
 
 RISK_ORDER = {Risk.LOW: 1, Risk.MEDIUM: 2, Risk.HIGH: 3}
@@ -265,11 +265,37 @@ def find_eligible_voter(policy: Policy, groups: Sequence[str], account: AccountS
     defined_groups = [policy.groups[group] for group in groups if group in policy.groups]
     if any(name in group.people or group.slack_usergroup in account.usergroups for group in defined_groups):
         return name
+    if unread_groups := _list_unread_usergroups(policy, groups, account):
+        details = " and ".join(f"{group} ({error})" for group, error in unread_groups)
+        return PolicyDenial(
+            f"{name} is not a known member of {' or '.join(groups)}, because the Slack user group {details} could not "
+            f"be read: approvers are {format_approvers(policy, groups)}"
+        )
     return PolicyDenial(
         f"{name} is not in {' or '.join(groups) or 'any approver group'}: approvers are "
         f"{format_approvers(policy, groups)}",
         Refusal.NOT_APPROVER,
     )
+
+
+def _list_unread_usergroups(policy: Policy, groups: Sequence[str], account: AccountStatus) -> list[tuple[str, str]]:
+    usergroups = {policy.groups[group].slack_usergroup for group in groups if group in policy.groups}
+    return [(group, error) for group, error in account.unread_usergroups if group in usergroups]
+
+
+def mark_unverified_voter(policy: Policy, groups: Sequence[str], account: AccountStatus) -> AccountStatus:
+    """A vote that depends on a user group waits, instead of lapsing, while that group is temporarily unreadable."""
+    if isinstance(find_eligible_voter(policy, groups, account), PolicyDenial):
+        for group, error in _list_unread_usergroups(policy, groups, account):
+            if error not in GROUP_NOT_FOUND_ERRORS:
+                reason = f"could not be looked up in the Slack user group {group}: {error}"
+                return replace(account, ineligible_reason=reason, lookup_error=error)
+    return account
+
+
+def is_named_approver(policy: Policy, actor: Actor) -> bool:
+    """Whether an approver group lists this person, who can then halt without being in any user group."""
+    return isinstance(find_eligible_voter(policy, approver_groups(policy), AccountStatus(actor)), str)
 
 
 def explain_silence_denial(policy: Policy, account: AccountStatus) -> str | None:

@@ -150,6 +150,8 @@ class PathReport(_Value):
     """Unusual observations, most relevant first. They do not affect `status`."""
     leads_unread: tuple[str, ...] = Field(default=(), exclude_if=lambda unread: not unread)
     """The sources of leads that could not be read, each with the reason."""
+    unlogged: str = Field(default="", exclude_if=lambda reason: not reason)
+    """Why the request is not in the audit log; empty if it is."""
 
     def document(self) -> Mapping[str, Any]:
         """The JSON document."""

@@ -124,6 +124,8 @@ class CountsReport(FrozenModel):
     """The key, pattern or address that selected the rows."""
     netns: str = Field(default="", exclude_if=lambda name: not name)
     comparison: Comparison | None = Field(default=None, exclude_if=lambda comparison: comparison is None)
+    unlogged: str = Field(default="", exclude_if=lambda reason: not reason)
+    """Why the request is not in the audit log; empty if it is."""
 
     @property
     def is_table(self) -> bool:

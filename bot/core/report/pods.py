@@ -121,6 +121,8 @@ class PodsReport(FrozenModel):
     asker: str = ""
     target: str = ""
     hosts: tuple[HostPods, ...]
+    unlogged: str = Field(default="", exclude_if=lambda reason: not reason)
+    """Why the request is not in the audit log; empty if it is."""
 
     def document(self) -> str:
         return self.model_dump_json(by_alias=True, indent=2)

@@ -368,6 +368,8 @@ class Report(FrozenModel):
     hosts: tuple[HostReport, ...]
     watch: Watch | None = Field(default=None, exclude_if=lambda watch: watch is None)
     """Set if the report merges the visits of a watch."""
+    unlogged: str = Field(default="", exclude_if=lambda reason: not reason)
+    """Why the request is not in the audit log; empty if it is."""
 
     def document(self) -> str:
         return self.model_dump_json(by_alias=True, indent=2)

@@ -50,6 +50,7 @@ def merge_visits(visits: Sequence[Report]) -> Report:
         update={
             "started": first_visit.started,
             "seconds": round((period.end - period.start).total_seconds(), 3),
+            "unlogged": next((visit.unlogged for visit in visits if visit.unlogged), ""),
             "hosts": detach_orphans([host for host, _ in merged_hosts]),
             "watch": Watch(
                 period=period,

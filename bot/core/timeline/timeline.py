@@ -30,6 +30,8 @@ class Timeline:
     open_faults: tuple[TimelineEvent, ...] = ()
     current_state: tuple[str, ...] = ()
     data_gaps: tuple[str, ...] = ()
+    unlogged: str = ""
+    """Why the request for it is not in the audit log; empty if it is."""
 
     @property
     def title(self) -> str:

@@ -50,6 +50,8 @@ class Snapshot:
     """None if only the present is diagnosed, as when a fix is verified."""
     open_findings: Mapping[str, str] = field(default_factory=dict, repr=False)
     """For a direct request: by namespace label or id, the worst stored finding that the change may be meant to fix."""
+    output_bytes: int = field(default=0, compare=False, repr=False)
+    """The size of the host's output, which predicts how long work on the facts takes."""
 
     def facts(self, probe: str) -> Facts | Unknown:
         outcome = self.outcomes.get(probe)

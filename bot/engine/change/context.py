@@ -8,6 +8,7 @@ from typing import Any, Protocol
 from bot.core.change.action import Action
 from bot.core.change.approval import ChangeOutcome, ChangeRecord, Conditions
 from bot.core.change.host_program import DEFAULT_LAYOUT, HostLayout
+from bot.core.change.policy import mark_unverified_voter
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Host, Inventory
 from bot.core.path.answer import PathReport
@@ -110,4 +111,10 @@ class ChangeContext:
         return Conditions(self.clock.now(), policy, host, halt_reason)
 
     async def read_voter_accounts(self, record: ChangeRecord) -> Mapping[str, AccountStatus]:
-        return {vote.actor: await self.directory.get_account(vote.actor) for vote in record.votes}
+        accounts = {vote.actor: await self.directory.get_account(vote.actor) for vote in record.votes}
+        return {
+            key: mark_unverified_voter(self.policy.policy(), record.groups, account)
+            if account.unread_usergroups
+            else account
+            for key, account in accounts.items()
+        }

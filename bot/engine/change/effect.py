@@ -35,6 +35,7 @@ from bot.core.visit.totals import FixedFinding, fix_totals_key
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.path_fixes import read_question, read_run_data, verify_by_path
 from bot.engine.change.propose import ProposalRequest, offer_of_follow_up, propose_change
+from bot.engine.compute import compute, is_large_visit
 from bot.engine.ports import value_kinds
 
 MAX_VISITS = 2
@@ -136,7 +137,9 @@ async def _observe_symptom(context: ChangeContext, record: ChangeRecord, params:
         if isinstance(visit, HostFailure) and not visits_left:
             return SymptomState(Effect.UNKNOWN, f"the host could not be read again: {visit.reason}")
         if isinstance(visit, Snapshot):
-            state = _evaluate_symptom(playbook, change, stored_finding, visit, params)
+            state = await compute(
+                is_large_visit(visit), _evaluate_symptom, playbook, change, stored_finding, visit, params
+            )
             await _save_totals(context, change, stored_finding.get("scope", {}), visit)
             # A restart empties the queue, and it takes a moment to fill again.
             if state.effect is Effect.RESOLVED and not causes_of(playbook, change.finding):

@@ -22,6 +22,7 @@ from bot.core.report.report import Finding, HostReport, Offer, Proposal, Severit
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.propose import ProposalRequest, propose_change, refused_proposal
+from bot.engine.compute import compute, is_large_visit
 from bot.engine.path.follow import FollowedFlows
 from bot.engine.ports import value_kinds
 from bot.engine.ports.store import StoreUnavailable
@@ -165,7 +166,8 @@ async def _propose_diagnosed_fixes(
     visit = await context.observer.visit(host, list_visit_probes(playbooks))
     if isinstance(visit, HostFailure):
         return ()
-    finding = find_same_cause(hop, cause, diagnose_snapshot(playbooks, visit, {}).findings, context.playbooks)
+    report = await compute(is_large_visit(visit), diagnose_snapshot, playbooks, visit, {})
+    finding = find_same_cause(hop, cause, report.findings, context.playbooks)
     if finding is None:
         return ()
     cause = cause.model_copy(update={"offers": finding.offers})

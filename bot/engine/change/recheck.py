@@ -30,6 +30,7 @@ from bot.core.visit.totals import Comparison, VisitTotals, fix_totals_key
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.path_fixes import read_question, read_run_data, retest_path
 from bot.engine.change.sequence import find_first_step, read_steps
+from bot.engine.compute import compute, is_large_visit
 from bot.engine.ports import value_kinds
 
 RETRY_PERIOD = timedelta(minutes=15)
@@ -95,7 +96,7 @@ async def _recheck_finding(context: ChangeContext, change: Change, params: Mappi
     # The counters since the verification also show a problem that comes in bursts.
     if totals := await _read_totals_after_fix(context, change):
         visit = replace(visit, comparison=Comparison([totals]))
-    report = diagnose_snapshot([playbook], visit, params)
+    report = await compute(is_large_visit(visit), diagnose_snapshot, [playbook], visit, params)
     original = await context.store.get_value(value_kinds.FINDING, change.id) or {}
     if finding := find_recurrence(playbook, change, original.get("scope"), report.findings):
         return Effect.RECURRED, finding.summary.removeprefix("host: ")

@@ -37,6 +37,7 @@ from bot.engine.change.context import ChangeContext
 from bot.engine.change.preflight import add_probe_facts
 from bot.engine.change.propose import NO_FINDING, ProposalRequest, propose_change
 from bot.engine.change.rollout import MAX_HOSTS, propose_rollout
+from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.run import IDENTITY_FAILURES
 from bot.engine.status import read_findings
 from bot.probes.netns import NetnsFacts
@@ -72,7 +73,9 @@ async def request_direct_change(
             snapshot = await add_probe_facts(context, host, action.guide.reads_request(raw_params), snapshot)
             snapshot = replace(snapshot, open_findings=await _read_open_findings(context, host, playbooks))
         requested_offer = Offer(action=action.name, params=complete_parameters(action, raw_params, snapshot))
-        finding, offer = _find_symptom(playbooks, action, requested_offer, snapshot)
+        finding, offer = await compute(
+            is_large_visit(snapshot), _find_symptom, playbooks, action, requested_offer, snapshot
+        )
         if finding is not NO_FINDING:
             revision = context.playbooks[finding.playbook].revision
         else:
@@ -110,7 +113,8 @@ async def list_targets(
     host = find_hosts(context, target)[0]
     if action is None or action.guide is None:
         return ()
-    return action.guide.list_targets(await _read_host(context, host, action, ()))[:MAX_TARGETS]
+    snapshot = await _read_host(context, host, action, ())
+    return (await compute(is_large_visit(snapshot), action.guide.list_targets, snapshot))[:MAX_TARGETS]
 
 
 def find_hosts(context: ChangeContext, target: str) -> Sequence[Host]:

@@ -15,6 +15,7 @@ from bot.core.visit import program as visit
 from bot.core.visit.output import collect_quotes, parse_output
 from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.engine.compute import MAX_INLINE_BYTES, compute
 from bot.engine.diagnosis.raw_visit import RawVisit, run_visit
 from bot.engine.kubernetes import Kubernetes
 from bot.engine.ports.clock import Clock
@@ -89,8 +90,12 @@ class Observer:
             abort_reason = f"the host {hang_reason}. To find hung processes, run: {FIND_HUNG_COMMAND}"
         elif output.truncated:
             abort_reason = "the host's output exceeded the limit for one diagnosis"
+        is_large = len(output.stdout) > MAX_INLINE_BYTES
         async with self.cpu_lock.acquire():
-            outcomes = parse_output(
+            quotes = await compute(is_large, collect_quotes, output.stdout, probes, nonce=nonce)
+            outcomes = await compute(
+                is_large,
+                parse_output,
                 output.stdout,
                 probes,
                 nonce=nonce,
@@ -116,7 +121,8 @@ class Observer:
             outcomes,
             not_root_reason=not_root_reason,
             login_seconds=output.login_seconds,
-            quotes=collect_quotes(output.stdout, probes, nonce=nonce),
+            quotes=quotes,
+            output_bytes=len(output.stdout),
         )
         if self.kubernetes and "endpoints" in outcomes:
             snapshot = await self.kubernetes.add_endpoints(host, snapshot)

@@ -28,6 +28,7 @@ from bot.core.report.request import RunProgress, RunRequest
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.snapshot import VisitResult
+from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.compare import ComparingReader
 from bot.engine.diagnosis.longer_visit import LongerVisits
 from bot.engine.diagnosis.observe import HostReader, diagnose_host, visit_hosts
@@ -37,6 +38,7 @@ from bot.engine.ports.clock import Clock
 from bot.engine.ports.readers import NO_WORKERS, WorkerPool
 from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
 from bot.engine.priority import CpuWorkLock, yield_to_requests
+from bot.engine.read_log import try_append
 
 IDENTITY_FAILURES = frozenset({FailureCause.HOST_KEY_UNKNOWN, FailureCause.HOST_KEY_CHANGED})
 """Failures which mean that the host may be an impostor."""
@@ -127,12 +129,15 @@ async def read_hosts(
 
     async def on_visit(host: Host, visit: VisitResult, diagnosed: HostReport | None = None) -> None:
         async with cpu_lock.acquire():
-            diagnosed = diagnosed or diagnose_host(host, visit, playbooks, params)
+            if diagnosed is None:
+                diagnosed = await compute(is_large_visit(visit), diagnose_host, host, visit, playbooks, params)
             if shared_probes:
-                index.add(retain_visit(host, visit, shared_probes, observer.clock.now()))
+                now = observer.clock.now()
+                index.add(await compute(is_large_visit(visit), retain_visit, host, visit, shared_probes, now))
         if longer_visits and (longer_visit := await longer_visits.visit(host, diagnosed)):
             async with cpu_lock.acquire():
-                visit, diagnosed = longer_visit, diagnose_host(host, longer_visit, playbooks, params)
+                visit = longer_visit
+                diagnosed = await compute(is_large_visit(visit), diagnose_host, host, visit, playbooks, params)
         report = await on_report(host, visit, diagnosed)
         reports[host.name] = report
         on_progress(RunProgress(run, len(reports), host_count, f"{host.name}: {report.status}"))
@@ -206,8 +211,8 @@ def build_report(plan: PlannedRun, hosts: Sequence[HostReport], now: datetime) -
     return report.model_copy(update={"summary": order.summarize_report(report)})
 
 
-async def record_run(store: StorePort, request: RunRequest, report: Report) -> None:
-    """Log a run, and store the parameters needed to verify its changes. A store outage does not fail the run."""
+async def record_run(store: StorePort, request: RunRequest, report: Report) -> str:
+    """Log a run, and store the parameters needed to verify its changes. Returns why it was not logged, or ""."""
     summary: dict[str, Any] = {
         "target": report.target,
         "playbooks": list(report.playbooks),
@@ -217,23 +222,20 @@ async def record_run(store: StorePort, request: RunRequest, report: Report) -> N
         summary["only"] = list(request.playbooks or request.params)
     summary.update(summarize_hosts_for_audit(report))
     event = AuditEvent("HostsRead", request.actor.key, report.started, None, {"run": report.run, **summary})
-    try:
-        await store.append([event, *host_key_events(request.actor, report)])
-        if request.params and any(host.proposals for host in report.hosts):
-            # Verification reuses these parameters. Everything else is in the audit log and the history.
+    unlogged = await try_append(store, [event, *host_key_events(request.actor, report)])
+    if not unlogged and request.params and any(host.proposals for host in report.hosts):
+        # Verification reuses these parameters. Everything else is in the audit log and the history.
+        with suppress(StoreUnavailable):  # an outage also stops the changes that would need them
             await store.put_value(value_kinds.RUN, report.run, {"params": dict(request.params)})
-    except StoreUnavailable:
-        # Reads are allowed without the audit log. The outage has already blocked this run's proposals.
-        return
+    return unlogged
 
 
-async def record_path(store: StorePort, actor: Actor, report: PathReport) -> None:
-    """Log which hosts a path trace read. A store outage is ignored: only changes require the audit log."""
+async def record_path(store: StorePort, actor: Actor, report: PathReport) -> str:
+    """Log which hosts a path trace read. Returns why it was not logged, or ""."""
     hosts = list(dict.fromkeys(hop.host for hop in report.hops))
     data = {"run": report.run, "target": f"{report.from_} {report.to}", "view": "path", "hosts": hosts}
     event = AuditEvent("HostsRead", actor.key, report.started, None, data)
-    with suppress(StoreUnavailable):
-        await store.append([event, *host_key_events(actor, report)])
+    return await try_append(store, [event, *host_key_events(actor, report)])
 
 
 def host_key_events(actor: Actor, report: Report | PodsReport | CountsReport | PathReport) -> list[AuditEvent]:

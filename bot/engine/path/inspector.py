@@ -12,6 +12,7 @@ from bot.core.playbook.playbook import Playbook, required_by_playbooks
 from bot.core.report.report import HostReport, Role, Status
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.observe import Observer, diagnose_host
 from bot.engine.path.containers import add_engine_state
 from bot.engine.path.external_nat import ExternalNat
@@ -239,7 +240,8 @@ class HopInspector:
                 else rules_after
             )
             outcomes = {**hop.visit.outcomes, "flow_filter": as_outcome(delta)}
-            return self._diagnose(hop.step, replace(hop.visit, outcomes=outcomes))
+            visit = replace(hop.visit, outcomes=outcomes)
+            return await compute(is_large_visit(visit), self._diagnose, hop.step, visit)
 
         return await asyncio.gather(*map(count, hops))
 
@@ -294,7 +296,7 @@ class HopInspector:
             if window == FULL_WINDOW_SECONDS:
                 self.samples[key] = visit
             visit = replace(visit, outcomes={**hop.visit.outcomes, **visit.outcomes})
-        return self._diagnose(hop.step, visit, other_playbooks)
+        return await compute(is_large_visit(visit), self._diagnose, hop.step, visit, other_playbooks)
 
     async def _visit(
         self, namespace: NamespaceRef, flow: Flow, probe_names: Sequence[str], window: float = SHORT_WINDOW_SECONDS

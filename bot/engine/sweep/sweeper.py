@@ -26,6 +26,7 @@ from bot.core.visit.packed_snapshot import pack_snapshot
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.change.offers import list_planning_probes
 from bot.engine.change.service import ChangeService
+from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import PlannedRun, plan_run, read_hosts, record_run
 from bot.engine.faults.history import FaultHistory
@@ -153,7 +154,8 @@ class Sweeper:
         async def on_report(host: Host, visit: VisitResult, report: HostReport) -> HostReport:
             report = await config_history.add_evidence(host, await path_reader.find_causes(host, report))
             if isinstance(visit, Snapshot) and any(finding.offers for finding in root_causes(report)):
-                snapshots[host.name] = pack_snapshot(visit, planning_probes)  # a change may be proposed from it
+                # A change may be proposed from it.
+                snapshots[host.name] = await compute(is_large_visit(visit), pack_snapshot, visit, planning_probes)
             return report
 
         reporter = ProgressReporter(self.notifier, sweep, location, on_progress)

@@ -20,6 +20,7 @@ from bot.core.trends.config_gaps import describe_new_parts, describe_unread_part
 from bot.core.trends.drift import REPORT_DURATION, attribute_netdiag_changes
 from bot.core.trends.flow_changes import FLOW_SCOPE_KEYS, add_related_changes
 from bot.core.visit.probe import Unknown
+from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import new_run_id
 from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
@@ -88,7 +89,9 @@ class ConfigHistory:
         if isinstance(visit, HostFailure):
             return visit.reason
         facts = visit.facts("net_config_full")
-        return facts.reason if isinstance(facts, Unknown) else diagnose_snapshot((), visit, {})
+        if isinstance(facts, Unknown):
+            return facts.reason
+        return await compute(is_large_visit(visit), diagnose_snapshot, (), visit, {})
 
     async def read_recent_changes(self, host: Host) -> Sequence[ConfigChange]:
         """Read a host that has an earlier snapshot, and return the changes that were first seen in the last day."""

@@ -63,7 +63,7 @@ class InstantClock:
         self.now = 0.0
 
     async def sleep(self, seconds: float) -> None:
-        end = self.now + seconds
+        end = self.now + max(seconds, 1e-9)  # a rounding error must not stop the clock
         await asyncio.sleep(0)
         self.now = max(self.now, end)
 
@@ -88,6 +88,18 @@ async def test_a_channel_gets_a_short_burst_and_then_a_message_a_second(queue: C
     assert time.now == pytest.approx(10)
     await queue.acquire(POST_MESSAGE_METHOD, "C2")
     assert time.now == pytest.approx(10), "another channel does not wait"
+
+
+@pytest.mark.parametrize("method", ["users.info", "conversations.info"])
+async def test_reads_leave_half_of_the_lookups_to_decisions(queue: CallQueue, time: InstantClock, method: str) -> None:
+    limit = RATE_LIMITS[method]
+    for _ in range(500):
+        await queue.acquire(method)
+    assert (limit.burst + time.now * limit.rate) / 2 + 0.01 >= 500
+    started = time.now
+    for _ in range(int(limit.burst / 2)):
+        await queue.acquire(method, urgency=Urgency.ANSWER)
+    assert time.now == started
 
 
 async def test_urgent_call_overtakes_queued_detail_calls() -> None:

@@ -369,8 +369,10 @@ async def test_account_status_includes_the_user_groups_in_the_policy(slack: Loca
     assert (await read_account_status(slack, "slack:T0LOCAL:U0CAROL", ("S0NET",))).usergroups == frozenset()
 
 
-async def test_failed_user_group_lookup_makes_the_account_ineligible(slack: LocalSlack) -> None:
-    assert (await read_account_status(slack, "slack:T0LOCAL:U0BOB", ("S0NOPE",))).ineligible_reason
+async def test_an_unreadable_user_group_has_no_members_and_hides_no_other(slack: LocalSlack) -> None:
+    bob = await read_account_status(slack, "slack:T0LOCAL:U0BOB", ("S0GONE", "S0NET"))
+    assert (bob.ineligible_reason, bob.usergroups) == ("", {"S0NET"})
+    assert bob.unread_usergroups == (("S0GONE", "no_such_subteam"),)
 
 
 @pytest.mark.parametrize("key", ["slack:T0LOCAL:U0DAVE", "slack:T0LOCAL:U0NOBODY", "slack:T0OTHER:U0BOB"])

@@ -1,18 +1,20 @@
 """A failed lookup of an approver delays a change. It neither runs the change nor discards the vote."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from bot.app.system import AccountDirectory
 from bot.core.change.approval import ChangeRecord, ChangeState, explain_lost_approval
+from bot.core.change.policy import ApproverGroup
 from bot.core.errors import Unavailable
-from bot.core.people import AccountStatus
+from bot.core.people import AccountStatus, actor_of_key
 from bot.core.status.change import Phase, find_phase
 from bot.engine.change.apply import Postponed
 from bot.engine.change.rollout import continue_rollout
 from tests.engine.change.rollout_fleet import Fleet, request_rollout
-from tests.fakes.approval import BOB, make_slack_account
+from tests.fakes.approval import BOB, POLICY, make_slack_account
 from tests.fakes.changes import ChangeHarness
 
 
@@ -60,6 +62,31 @@ async def test_the_vote_of_a_user_who_no_longer_exists_is_dropped_with_a_reason(
     record = await harness.record(change)
     assert (record.state, record.votes) == (ChangeState.PENDING, ())
     assert "user_not_found" in explain_lost_approval(record)
+
+
+@pytest.mark.parametrize(
+    ("error", "needs_group", "state"),
+    [
+        ("internal_error", True, ChangeState.APPROVED),
+        ("no_such_subteam", True, ChangeState.PENDING),
+        ("internal_error", False, ChangeState.DONE),
+    ],
+)
+async def test_an_unreadable_user_group_affects_only_the_votes_that_depend_on_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, error: str, needs_group: bool, state: ChangeState
+) -> None:
+    harness = ChangeHarness(tmp_path)
+    change = await harness.propose_and_approve()
+    group = ApproverGroup(() if needs_group else ("alice",), slack_usergroup="S0NET")
+    harness.policy.current = replace(POLICY, groups={"net-oncall": group})
+
+    async def get_account(key: str) -> AccountStatus:
+        return AccountStatus(actor_of_key(key), unread_usergroups=(("S0NET", error),))
+
+    monkeypatch.setattr(harness.directory, "get_account", get_account)
+    await harness.bot().apply_one(change)
+    record = await harness.record(change)
+    assert (record.state, "S0NET" in record.reason) == (state, needs_group)
 
 
 async def test_an_error_between_two_hosts_delays_the_rollout(tmp_path: Path) -> None:

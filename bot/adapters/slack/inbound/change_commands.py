@@ -1,7 +1,6 @@
 """Carries out the commands about stored changes: `audit`, `rollback` and `approve`."""
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -16,7 +15,7 @@ from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.reply_to import RequestOrigin
 from bot.adapters.slack.outbound.users import explain_unusable_channel
 from bot.adapters.slack.receipts import CardReceipt, RunThread
-from bot.adapters.slack.views.answers import Catalog, short_answer
+from bot.adapters.slack.views.answers import Catalog, add_unlogged_note, short_answer
 from bot.adapters.slack.views.approver_notice import link_to_card
 from bot.adapters.slack.views.blocks import File, Message
 from bot.adapters.slack.views.change_card import available_buttons
@@ -34,7 +33,8 @@ from bot.core.timestamps import format_timestamp, format_utc, parse_timestamp
 from bot.engine.ports.chat import PeopleDirectory
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import Operations
-from bot.engine.ports.store import StorePort, StoreUnavailable
+from bot.engine.ports.store import StorePort
+from bot.engine.read_log import try_append
 
 log = structlog.get_logger()
 
@@ -90,15 +90,14 @@ class ChangeCommands:
         event = AuditEvent(
             "LogRead", origin.actor.key, format_timestamp(now), None, {"what": f"the changes{filter_suffix}"}
         )
-        with suppress(StoreUnavailable):  # a full disk must stop changes but not reading
-            await self.store.append([event])
+        unlogged = await try_append(self.store, [event])
         title = f"Audit log: {format_count(len(rows), 'change')}{filter_suffix}"
         notes = [] if searched_all else [f"Only the newest {MAX_AUDIT_CHANGES:,} changes were searched."]
         if len(rows) > MAX_LINES or (rows and "format" in command.params):
             notes.append(await self._send_csv(origin, title, rows))
         if not filter_suffix:
             notes.append("To filter: audit web-1 by alice since 2d")
-        return build_change_list(title, rows[:MAX_LINES], now, note=" ".join(notes))
+        return add_unlogged_note(build_change_list(title, rows[:MAX_LINES], now, note=" ".join(notes)), unlogged)
 
     async def _check_person(self, person: str) -> None:
         records = await self.store.list(limit=MAX_AUDIT_CHANGES)

@@ -20,7 +20,7 @@ from bot.adapters.slack.outbound.reply_to import (
     notify_if_slow,
     send_answer,
 )
-from bot.adapters.slack.outbound.users import check_channel
+from bot.adapters.slack.outbound.users import SlackDirectory, check_channel
 from bot.adapters.slack.receipts import CardReceipt, RunThread
 from bot.adapters.slack.views.answers import Catalog
 from bot.adapters.slack.views.approver_notice import link_to_card
@@ -32,7 +32,6 @@ from bot.core.change.change_request import DirectChangeRequest
 from bot.core.change.guide import Target
 from bot.core.errors import NetdiagError
 from bot.core.report.request import RunProgress
-from bot.engine.ports.chat import PeopleDirectory
 from bot.engine.ports.operations import Operations
 from bot.engine.ports.store import StorePort, StoreUnavailable
 
@@ -48,7 +47,7 @@ class ChangeRequestCommands:
     api: SlackApi
     operations: Operations
     store: StorePort
-    directory: PeopleDirectory
+    directory: SlackDirectory
     cards: ChangeCards
     catalog: Catalog
 
@@ -73,7 +72,7 @@ class ChangeRequestCommands:
                 command.target, "".join(command.playbooks), command.params, command.rest
             )
             planning = self.operations.request_change(
-                change_request, await self.directory.get_account(requester.actor.key), on_progress
+                change_request, await self.directory.get_requester(requester.actor.key), on_progress
             )
             waiting_for = f"{command.target} to answer over SSH, to plan the change"
             record = await report_wait(
@@ -109,7 +108,7 @@ class ChangeRequestCommands:
         await self._update_form(job.body, view)  # Slack rejects this if the user has changed the form since
 
     async def _read_targets(self, requester: RequestOrigin, command: Command) -> Sequence[Target]:
-        account = await self.directory.get_account(requester.actor.key)
+        account = await self.directory.get_requester(requester.actor.key)
         return await self.operations.list_targets(command.target, "".join(command.playbooks), account=account)
 
     async def _announce_card(

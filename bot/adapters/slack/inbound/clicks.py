@@ -19,7 +19,7 @@ from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, notify_if_slow, send_answer
 from bot.adapters.slack.outbound.users import SlackDirectory, explain_unusable_channel
 from bot.adapters.slack.receipts import CardCopy, CardReceipt, RunThread, find_change_by_token
-from bot.adapters.slack.views.answers import short_answer
+from bot.adapters.slack.views.answers import add_unlogged_note, short_answer
 from bot.adapters.slack.views.approver_notice import REMIND, join_names
 from bot.adapters.slack.views.blocks import MACHINE_ACTORS, Message, actions_block, build_button
 from bot.adapters.slack.views.card_context import CardContext
@@ -34,6 +34,7 @@ from bot.core.timestamps import format_timestamp
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import Operations
 from bot.engine.ports.store import StorePort, StoreUnavailable
+from bot.engine.read_log import try_append
 
 log = structlog.get_logger()
 ACTIONS = frozenset({APPROVE, DENY, REVERT})
@@ -164,7 +165,9 @@ class ClickHandler:
                 await self._reject_click(click, change_id, problem)
                 return
             problem, account = await asyncio.gather(
-                notify_if_slow(self.api, click.where, explain_unusable_channel(self.api, click.channel)),
+                notify_if_slow(
+                    self.api, click.where, explain_unusable_channel(self.api, click.channel, Urgency.ANSWER)
+                ),
                 self.directory.get_account(click.where.actor.key),
             )
             if problem or change_id is None or card is None:
@@ -213,11 +216,8 @@ class ClickHandler:
     async def _reject_click(self, click: Click, change: str | None, reason: str) -> None:
         data = {"reason": reason, "channel": click.channel, "message": click.ts, "action": click.action}
         event = AuditEvent("ClickRefused", click.where.actor.key, format_timestamp(self.clock.now()), change, data)
-        try:
-            await self.store.append([event])
-        except StoreUnavailable:
-            log.exception("slack.click.unlogged", **data)
-        await self._answer_user(click, "Not done.", f"This click was rejected: {reason}.")
+        message = short_answer("Not done.", f"This click was rejected: {reason}.")
+        await click.reply(self.api, add_unlogged_note(message, await try_append(self.store, [event])))
 
     async def _answer_user(self, click: Click, title: str, *lines: str) -> None:
         await click.reply(self.api, short_answer(title, *lines))

@@ -24,11 +24,11 @@ from bot.adapters.slack.outbound.reply_to import (
     send_answer,
 )
 from bot.adapters.slack.outbound.throttle import EDIT_INTERVAL, Edit, EditThrottle, Sleep
-from bot.adapters.slack.outbound.users import check_channel
+from bot.adapters.slack.outbound.users import SlackDirectory, check_channel
 from bot.adapters.slack.receipts import RunThread, save_evidence
 from bot.adapters.slack.views import pods as pods_table
 from bot.adapters.slack.views import report as render
-from bot.adapters.slack.views.answers import short_answer
+from bot.adapters.slack.views.answers import short_answer, unlogged_message
 from bot.adapters.slack.views.blocks import Block, File, Message
 from bot.adapters.slack.views.path import build_path_footer, list_path_files, path_message
 from bot.adapters.slack.views.show import build_topic_answer
@@ -45,8 +45,8 @@ from bot.core.report.report import Report, Severity
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.report.verdict import Verdict, VerdictCause, build_verdict
 from bot.core.report.watch import parse_watch
+from bot.engine.compute import MAX_INLINE_ROWS, compute
 from bot.engine.ports import value_kinds
-from bot.engine.ports.chat import PeopleDirectory
 from bot.engine.ports.operations import Operations
 from bot.engine.ports.store import StorePort, StoreUnavailable
 
@@ -101,7 +101,7 @@ class DiagnosisCommands:
         name: str = "/netdiag",
         docs_url: str = "",
         sleep: Sleep = asyncio.sleep,
-        directory: PeopleDirectory | None = None,
+        directory: SlackDirectory | None = None,
     ) -> None:
         self._api = api
         self._operations = operations
@@ -170,6 +170,8 @@ class DiagnosisCommands:
             outcome = await run_task
             await active_run.throttle.end()
             throttle_task.cancel()
+        if not isinstance(outcome, BaseException) and outcome.unlogged:
+            await send_answer(self._api, origin, unlogged_message(outcome.unlogged), key=f"unlogged:{job.key}")
         await self._post_result(origin, command, posted, active_run, outcome)
 
     async def report_interrupted(self, job: Job) -> None:
@@ -218,7 +220,7 @@ class DiagnosisCommands:
         """False for a guest, and for a user whom Slack could not look up."""
         if self._directory is None:
             return False
-        return not (await self._directory.get_account(origin.actor.key)).ineligible_reason
+        return not (await self._directory.get_requester(origin.actor.key)).ineligible_reason
 
     async def _post_parent(
         self, job: Job, origin: RequestOrigin, command: Command, active_run: _ActiveRun
@@ -300,7 +302,8 @@ class DiagnosisCommands:
                     await self._post_details(origin.channel, thread_ts, run_id, (), list_path_files(outcome))
                 case CountsReport():
                     notify = outcome.seconds > LONG_RUN_SECONDS
-                    message, files = build_topic_answer(outcome)
+                    is_large = sum(len(host.rows) for host in outcome.hosts) > MAX_INLINE_ROWS
+                    message, files = await compute(is_large, build_topic_answer, outcome)
                     result_post = await self._post_answer(origin, posted, message, run_id, notify=notify)
                     thread_ts = origin.thread or (result_post or posted).ts
                     await self._post_details(origin.channel, thread_ts, run_id, (), files)

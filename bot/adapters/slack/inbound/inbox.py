@@ -8,6 +8,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime
+from enum import Enum, auto
 from functools import partial
 from math import ceil
 from typing import Any, Self
@@ -15,6 +16,7 @@ from typing import Any, Self
 import structlog
 from pydantic import BaseModel, ConfigDict, Field
 
+from bot.adapters.slack.command import CommandWord
 from bot.core.durations import MINUTE
 from bot.core.timestamps import format_timestamp
 from bot.engine.lease import (
@@ -50,6 +52,10 @@ class Job:
     key: str
     body: Body
 
+    @property
+    def is_kill_switch(self) -> bool:
+        return self.body.get("command", {}).get("word") in (CommandWord.HALT, CommandWord.RESUME)
+
 
 JobHandler = Callable[[Job], Awaitable[None]]
 
@@ -58,6 +64,15 @@ WATCH = "watch"
 RUN_KINDS = frozenset({"run", WATCH})
 RUNS_PER_MINUTE = 20
 """Per user, so that nobody can fill the queue or flood the hosts with logins."""
+
+
+class _Lane(Enum):
+    """Each lane has its own capacity and workers."""
+
+    SLOW = auto()
+    QUERY = auto()
+    CLICK = auto()
+    KILL_SWITCH = auto()
 
 
 class InboxFull(Exception):
@@ -111,9 +126,9 @@ class OpenJobs(BaseModel):
 
 
 class Inbox:
-    """Queues jobs in two lanes, so that clicks never wait behind the `slow` kinds. `bot` is unique on the store.
+    """Queues jobs in lanes, so that clicks never wait behind `slow` kinds or `queries`. `bot` is unique on the store.
 
-    A watch takes minutes, so it occupies no worker of either lane.
+    A watch takes minutes, so it occupies no worker. The kill switch never waits for one.
     """
 
     def __init__(
@@ -125,6 +140,7 @@ class Inbox:
         *,
         clock: Clock,
         bot: str = "bot",
+        queries: frozenset[str] = frozenset(),
     ) -> None:
         self._store = store
         self._clock = clock
@@ -132,9 +148,10 @@ class Inbox:
         self._slow_kinds = slow
         self._capacity = capacity
         self._bot = bot
-        self._reserved_by_lane = {False: 0, True: 0}
-        self._lanes: dict[bool, asyncio.Queue[Job]] = {is_slow: asyncio.Queue() for is_slow in (False, True)}
-        self._watches: asyncio.Queue[Job] = asyncio.Queue()
+        self._query_kinds = queries
+        self._reserved_by_lane = dict.fromkeys(_Lane, 0)
+        self._lanes: dict[_Lane, asyncio.Queue[Job]] = {lane: asyncio.Queue() for lane in _Lane}
+        self._immediate_jobs: asyncio.Queue[Job] = asyncio.Queue()
         self._owned_jobs: dict[str, datetime | None] = {}
         """The jobs of this process, each with the last time it was seen on the stored list, or None once done."""
         self._has_recovered = False
@@ -176,7 +193,7 @@ class Inbox:
 
         Raises InboxFull, or StoreUnavailable when the store cannot be written. Do not acknowledge in either case.
         """
-        is_slow = job.kind in self._slow_kinds
+        lane = self._find_lane(job)
         value_key = (value_kinds.SLACK_INBOX, job.key)
 
         def add(values: Values) -> Values:
@@ -187,23 +204,30 @@ class Inbox:
 
         if job.key in self._owned_jobs:
             return False
-        if self._reserved_by_lane[is_slow] >= self._capacity:
+        if self._reserved_by_lane[lane] >= self._capacity:
             raise InboxFull
-        self._reserved_by_lane[is_slow] += (
-            1  # reserve the place before storing, so that an acknowledged job always has one
-        )
+        # Reserve the place before storing, so that an acknowledged job always has one.
+        self._reserved_by_lane[lane] += 1
         self._owned_jobs[job.key] = self._clock.now()
         accepted = False
         try:
             accepted = bool(await self._store.update_values([value_key, OPEN_JOBS], add))
         finally:
             if not accepted:
-                self._reserved_by_lane[is_slow] -= 1
+                self._reserved_by_lane[lane] -= 1
                 del self._owned_jobs[job.key]
         return accepted
 
+    def _find_lane(self, job: Job) -> _Lane:
+        if job.kind in self._slow_kinds:
+            return _Lane.SLOW
+        if job.kind in self._query_kinds:
+            return _Lane.QUERY
+        return _Lane.KILL_SWITCH if job.is_kill_switch else _Lane.CLICK
+
     def enqueue(self, job: Job) -> None:
-        queue = self._watches if job.kind == WATCH else self._lanes[job.kind in self._slow_kinds]
+        lane = self._find_lane(job)
+        queue = self._immediate_jobs if job.kind == WATCH or lane is _Lane.KILL_SWITCH else self._lanes[lane]
         self.queued[job.key] = job
         queue.put_nowait(job)
 
@@ -246,7 +270,7 @@ class Inbox:
         for key in set(orphaned_keys) - {job.key for job in jobs}:
             await self.finish(key)  # it has expired, so nobody waits for it any more
         for job in jobs:
-            self._reserved_by_lane[job.kind in self._slow_kinds] += 1
+            self._reserved_by_lane[self._find_lane(job)] += 1
         return jobs
 
     async def leave(self) -> None:
@@ -281,20 +305,25 @@ class Inbox:
 
     async def work(self, *, slow: bool) -> None:
         while True:
-            await self._complete(await self._lanes[slow].get(), slow=slow)
+            await self._complete(await self._lanes[_Lane.SLOW if slow else _Lane.CLICK].get())
 
-    async def work_on_watches(self) -> None:
-        """Start each watch at once. Its handler limits their number."""
+    async def work_on_queries(self) -> None:
+        while True:
+            await self._complete(await self._lanes[_Lane.QUERY].get())
+
+    async def work_without_queuing(self) -> None:
+        """Start each watch at once, and each `halt` or `resume` too. The handler of watches limits their number."""
         async with asyncio.TaskGroup() as tasks:
             while True:
-                tasks.create_task(self._complete(await self._watches.get(), slow=WATCH in self._slow_kinds))
+                tasks.create_task(self._complete(await self._immediate_jobs.get()))
 
-    async def _complete(self, job: Job, *, slow: bool) -> None:
-        self._reserved_by_lane[slow] -= 1
+    async def _complete(self, job: Job) -> None:
+        lane = self._find_lane(job)
+        self._reserved_by_lane[lane] -= 1
         self.queued.pop(job.key, None)
         # A job that fails while being cancelled must not hide the cancellation.
         async with asyncio.TaskGroup() as tasks:
-            tasks.create_task(self._execute(job, interactive=not slow))
+            tasks.create_task(self._execute(job, interactive=lane is not _Lane.SLOW))
         if job.key in self._owned_jobs:
             await self.finish(job.key)
 

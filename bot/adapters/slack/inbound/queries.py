@@ -1,7 +1,6 @@
 """Answers commands that need no host: from the store, the audit log and the catalog."""
 
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from bot.adapters.slack.command import Command, CommandWord
@@ -32,6 +31,7 @@ from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import SweepList
 from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
+from bot.engine.read_log import try_append
 from bot.engine.status import read_related
 from bot.engine.trends.history_chart import HISTORY_WINDOW
 
@@ -101,7 +101,7 @@ class QueryCommands:
 
     async def _find_ineligible_reason(self, actor: Actor) -> str:
         """The reason why a user is not a full member, such as "is a guest", or ""."""
-        return (await self.controls.directory.get_account(actor.key)).ineligible_reason
+        return (await self.controls.directory.get_requester(actor.key)).ineligible_reason
 
     async def _halt_status(self) -> HaltStatus:
         if self.controls.changes is not None:
@@ -177,8 +177,7 @@ class QueryCommands:
         now = self.clock.now()
         records = await self.store.list(host=target, limit=SEARCHED_CHANGES if finding else answers.MAX_ROWS)
         event = AuditEvent("LogRead", actor.key, format_timestamp(now), None, {"what": f"the history of {target}"})
-        with suppress(StoreUnavailable):  # a full disk must stop changes but not reading
-            await self.store.append([event])
+        unlogged = await try_append(self.store, [event])
         if self.history:
             events_by_host = await self.history.events([target], since=now - HISTORY_WINDOW)
         else:
@@ -193,7 +192,8 @@ class QueryCommands:
             records = [record for record in records if record.change.finding in finding_ids]
             events = [event for event in events if event.id in finding_ids]
         related_changes = await read_related(self.store, records)
-        return answers.history_message(subject, runs, records, now, related_changes, events=events)
+        message = answers.history_message(subject, runs, records, now, related_changes, events=events)
+        return answers.add_unlogged_note(message, unlogged)
 
     async def find_one_host(self, target: str) -> str:
         """The name of the host, which may have left the inventory. Raises RequestError."""

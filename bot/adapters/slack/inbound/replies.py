@@ -19,6 +19,7 @@ from bot.adapters.slack.inbound.thread_subject import answer_with_evidence
 from bot.adapters.slack.inbound.timeline import TimelineCommand
 from bot.adapters.slack.inbound.waiting import QUERY_DELAY, report_wait
 from bot.adapters.slack.outbound.api import SlackApi
+from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.history_picture import HistoryPictures
 from bot.adapters.slack.outbound.reply_to import from_body, send_answer
 from bot.adapters.slack.views import answers
@@ -61,7 +62,8 @@ class Replies:
         if kind is JobKind.CONTROL and job.body.get("private") and origin.respond:
             was_replaced = await self.api.respond(origin.respond, message, origin.thread, replace=True)
         if not was_replaced:
-            await send_answer(self.api, origin, message, key=f"{kind}:{job.key}")
+            urgency = Urgency.ANSWER if job.is_kill_switch else Urgency.RESULT
+            await send_answer(self.api, origin, message, key=f"{kind}:{job.key}", urgency=urgency)
         if kind is JobKind.CONTROL and not origin.channel:
             await self.publish_home(job)  # the command came from the Home tab
 

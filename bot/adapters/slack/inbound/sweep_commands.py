@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.grammar.control_syntax import parse_pause
 from bot.adapters.slack.inbound.dispatch import CommandRequest, answer_directly, origin_of
+from bot.adapters.slack.outbound.users import SlackDirectory
 from bot.adapters.slack.typed_text import unquote_reason
 from bot.adapters.slack.views import expected as expected_view
 from bot.adapters.slack.views import halt
@@ -20,7 +21,6 @@ from bot.core.hosts.host import Inventory
 from bot.core.hosts.selector import select_hosts, selector_includes
 from bot.core.people import AccountStatus, Actor
 from bot.core.text import sanitize_text
-from bot.engine.ports.chat import PeopleDirectory
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import Operations, SilenceOperations, SweepList, SweepOperations
 
@@ -31,7 +31,7 @@ REASON_LIMIT = 300
 class SlackSweepCommands:
     """A command whose service is None gets an error."""
 
-    directory: PeopleDirectory
+    directory: SlackDirectory
     clock: Clock
     sweeps: SweepOperations | None = None
     silences: SilenceOperations | None = None
@@ -74,7 +74,7 @@ class SlackSweepCommands:
         return expected_view.format_expected(expected_findings, self.name, target)
 
     async def _find_account(self, request: CommandRequest) -> AccountStatus:
-        return await self.directory.get_account(request.origin.actor.key)
+        return await self.directory.get_requester(request.origin.actor.key)
 
     async def control_sweep(self, request: CommandRequest) -> Message:
         command = request.command
@@ -102,7 +102,7 @@ class SlackSweepCommands:
             raise RequestError("This bot does not apply changes.")
         command = request.command
         channel = request.origin.channel
-        account = await self._find_account(request)
+        account = await self.directory.get_account(request.origin.actor.key)
         if command.word is CommandWord.HALT:
             result = await self.changes.halt(account, sanitize_text(command.rest, REASON_LIMIT))
         else:

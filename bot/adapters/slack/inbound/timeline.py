@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from bot.adapters.slack.command import Command
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, share_file
-from bot.adapters.slack.views.answers import short_answer
+from bot.adapters.slack.views.answers import add_unlogged_note, short_answer
 from bot.adapters.slack.views.timeline import build_timeline_file, build_timeline_message
 from bot.core.errors import NetdiagError
 from bot.core.people import Actor
@@ -36,7 +36,8 @@ class TimelineCommand:
         except (NetdiagError, StoreUnavailable) as error:
             await send_answer(self.api, origin, short_answer("Cannot show the timeline.", str(error)), key=f"ask:{key}")
             return
-        await send_answer(self.api, origin, build_timeline_message(timeline), key=f"ask:{key}")
+        message = add_unlogged_note(build_timeline_message(timeline), timeline.unlogged)
+        await send_answer(self.api, origin, message, key=f"ask:{key}")
         file = build_timeline_file(timeline)
         if file is None:
             return

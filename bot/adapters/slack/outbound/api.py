@@ -53,6 +53,10 @@ class PostedMessage:
 class SlackApi(SlackSession):
     """The calls that the front end makes."""
 
+    async def look_up(self, method: str, urgency: Urgency, **params: str) -> AsyncSlackResponse:
+        """Call a method that only reads. The SDK's own methods cannot pass an urgency on."""
+        return await self.client.api_call(method, http_verb="GET", params=params, urgency=urgency)
+
     async def post(
         self,
         channel: str,

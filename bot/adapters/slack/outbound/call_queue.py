@@ -20,9 +20,9 @@ class Urgency(IntEnum):
     """The priority of a queued call. Calls of equal urgency are made in order."""
 
     ANSWER = 0
-    """The response to a click that a user is waiting for."""
+    """A decision, such as an approval or a halt: its lookups, and the response that the user is waiting for."""
     RESULT = 1
-    """A result, a card, a reply, or a lookup for a click."""
+    """A result, a card, a reply, or a lookup for a read."""
     DETAIL = 2
     """Evidence that people read later."""
 
@@ -54,9 +54,15 @@ CALLS_PER_MINUTE: Mapping[str, int] = {
     "views.update": 100,
 }
 """The calls per minute that Slack's rate limit tiers allow. The bot rarely calls other methods."""
+READ_ALLOWANCES = {method: f"{method} for reads" for method in ("conversations.info", "users.info")}
+"""Every decision needs these lookups, so all other callers together get only half of their rate limit."""
 RATE_LIMITS: Mapping[str, RateLimit] = {
     POST_MESSAGE_METHOD: RateLimit(1, 5),
     **{method: RateLimit(calls / 60, calls / 2) for method, calls in CALLS_PER_MINUTE.items()},
+    **{
+        allowance: RateLimit(CALLS_PER_MINUTE[method] / 120, CALLS_PER_MINUTE[method] / 4)
+        for method, allowance in READ_ALLOWANCES.items()
+    },
     "chat.update": RateLimit(50 / 60, 25, reserved=5),  # many cards may need an update at once
 }
 """Slack tolerates short bursts. It does not promise to show every message of a long one."""
@@ -101,8 +107,13 @@ class CallQueue:
         self, method: str, channel: str = "", urgency: Urgency = Urgency.RESULT, max_wait: float = inf
     ) -> None:
         """Return when the call may be made. Raises SlackBusy if that takes more than `max_wait` seconds."""
-        lane = self._find_lane(method, channel)
         deadline = self.now() + max_wait
+        if urgency != Urgency.ANSWER and method in READ_ALLOWANCES:
+            await self._take_token(READ_ALLOWANCES[method], "", urgency, deadline)
+        await self._take_token(method, channel, urgency, deadline)
+
+    async def _take_token(self, method: str, channel: str, urgency: Urgency, deadline: float) -> None:
+        lane = self._find_lane(method, channel)
         ticket = (int(urgency), next(self._ticket_numbers))
         insort(lane.waiting_tickets, ticket)
         try:

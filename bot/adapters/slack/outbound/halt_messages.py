@@ -11,6 +11,7 @@ import structlog
 
 from bot.adapters.slack.errors import CALL_ERRORS, error_code, may_have_succeeded
 from bot.adapters.slack.outbound.api import SlackApi
+from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.message_locks import MessageLocks
 from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.outbound.posts import KeyedMessages
@@ -95,7 +96,7 @@ class HaltMessages:
         if (
             command_channel
             and command_channel not in channels
-            and not await explain_unusable_channel(self.api, command_channel)
+            and not await explain_unusable_channel(self.api, command_channel, Urgency.ANSWER)
         ):
             channels = (command_channel, *channels)
         reason = status.switch.why if status.switch else status.reason
@@ -151,7 +152,8 @@ class HaltMessages:
                 parent_receipt = await MessageReceipt.read(self.store, f"halt:{parent_key}")
             else:
                 parent_receipt = None
-            await self._posts.put(channel, f"halt:{key}", message, thread=parent_receipt.ts if parent_receipt else "")
+            thread = parent_receipt.ts if parent_receipt else ""
+            await self._posts.put(channel, f"halt:{key}", message, thread=thread, urgency=Urgency.ANSWER)
         except CALL_ERRORS as error:
             if may_have_succeeded(error) or error_code(error) == "ratelimited":
                 raise

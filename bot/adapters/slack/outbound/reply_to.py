@@ -10,6 +10,7 @@ import structlog
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.errors import ADVICE_BY_POST_ERROR, CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import SlackApi
+from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.posts import KeyedMessages
 from bot.adapters.slack.outbound.users import SHARED, explain_unusable_channel
 from bot.adapters.slack.views.answers import short_answer
@@ -54,7 +55,9 @@ def from_body(body: Mapping[str, Any]) -> tuple[RequestOrigin, Command]:
     return RequestOrigin(**body["where"]), command
 
 
-async def send_answer(api: SlackApi, origin: RequestOrigin, message: Message, *, key: str) -> None:
+async def send_answer(
+    api: SlackApi, origin: RequestOrigin, message: Message, *, key: str, urgency: Urgency = Urgency.RESULT
+) -> None:
     """Reply privately if there is a response URL, and otherwise in the thread of the request.
 
     A request from the Home tab gets a DM. In an externally shared channel, the reply is always private.
@@ -63,11 +66,11 @@ async def send_answer(api: SlackApi, origin: RequestOrigin, message: Message, *,
         return
     try:
         if not origin.channel:
-            await api.post(origin.user, message, key=key)
-        elif origin.respond or not origin.thread or await explain_unusable_channel(api, origin.channel):
+            await api.post(origin.user, message, key=key, urgency=urgency)
+        elif origin.respond or not origin.thread or await explain_unusable_channel(api, origin.channel, urgency):
             await api.post_ephemeral(origin.channel, origin.user, await _find_active_thread(api, origin), message)
         else:
-            await api.post(origin.channel, message, key=key, thread=origin.thread)
+            await api.post(origin.channel, message, key=key, thread=origin.thread, urgency=urgency)
     except CALL_ERRORS as error:
         log.warning("slack.answer.lost", channel=origin.channel, user=origin.user, fault=error_code(error))
 

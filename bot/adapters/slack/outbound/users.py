@@ -1,17 +1,22 @@
 """Looks up Slack users at each decision, without a cache."""
 
+import asyncio
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
+import structlog
 from slack_sdk.errors import SlackApiError
 
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import SlackApi
+from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.core.errors import ConfigError, Unavailable
 from bot.core.people import AccountStatus, Actor
 from bot.core.text import sanitize_text
+
+log = structlog.get_logger()
 
 _KEY = re.compile(r"slack:([TE][A-Z0-9]{1,20}):([UW][A-Z0-9]{1,20})")
 
@@ -34,6 +39,9 @@ NOT_LOOKED_UP = "the channel could not be looked up"
 # netdiag's own error codes: the channel is shared with another organisation; Slack's answer lacks a field.
 SHARED = "shared"
 INCOMPLETE = "incomplete_answer"
+
+NAMED_APPROVER_WAIT_SECONDS = 3.0
+"""Seconds that an approver whom the policy lists by name waits for user groups, which they may not need at all."""
 
 SLACKBOT = "USLACKBOT"
 """Slack's own bot, for which `is_bot` is false."""
@@ -86,58 +94,89 @@ def list_workspaces(user: Mapping[str, Any], organization: str) -> tuple[str, ..
 class SlackDirectory:
     """Implements `PeopleDirectory` for `slack:TEAM:USER` keys. `usergroups` returns the groups in the policy."""
 
-    def __init__(self, api: SlackApi, usergroups: Callable[[], Iterable[str]] = tuple) -> None:
+    def __init__(
+        self,
+        api: SlackApi,
+        usergroups: Callable[[], Iterable[str]] = tuple,
+        is_named_approver: Callable[[Actor], bool] = lambda _actor: False,
+    ) -> None:
         self._api = api
         self._usergroups = usergroups
+        self._is_named_approver = is_named_approver
 
     async def get_account(self, key: str) -> AccountStatus:
-        """Look up a user now. If the lookup fails, the account has an `ineligible_reason`.
+        """Look up a user and their user groups for a decision. If the user is unreadable, they are ineligible.
 
         Raises Unavailable until Slack has been reached once, so that a reboot does not invalidate an approval.
         """
+        account, person = await self._look_up_user(key, Urgency.ANSWER)
+        if account.ineligible_reason:
+            return account
+        try:
+            return await self._add_usergroups(account, person)
+        except ConfigError as error:
+            reason = f"could not be looked up: {error.args[0]}"
+            return AccountStatus(account.actor, ineligible_reason=reason, lookup_error=INCOMPLETE)
+
+    async def get_requester(self, key: str) -> AccountStatus:
+        """Like `get_account` for anything but a vote: without user groups, and within the rate limit for reads."""
+        account, _ = await self._look_up_user(key, Urgency.RESULT)
+        return account
+
+    async def _look_up_user(self, key: str, urgency: Urgency) -> tuple[AccountStatus, Mapping[str, Any]]:
         match = _KEY.fullmatch(key)
         if match is None:
             reason = f"is not a Slack user: {sanitize_text(key, 60)}"
-            return AccountStatus(Actor("slack", key.removeprefix("slack:")), ineligible_reason=reason)
+            return AccountStatus(Actor("slack", key.removeprefix("slack:")), ineligible_reason=reason), {}
         team, user_id = match.groups()
         actor = Actor("slack", f"{team}:{user_id}")
         if not self._api.is_open:
             raise Unavailable(f"{user_id} cannot be looked up: not connected to Slack")
         me = self._api.me
         if team not in (me.team, me.organization) and me.team != me.organization:
-            return AccountStatus(actor, ineligible_reason="belongs to another workspace")
+            return AccountStatus(actor, ineligible_reason="belongs to another workspace"), {}
         try:
-            answer = await self._api.client.users_info(user=user_id)
-            user_info = answer.get("user")
-            person: Mapping[str, Any] = user_info if isinstance(user_info, Mapping) else {}
-            actor = Actor("slack", f"{team}:{user_id}", sanitize_text(str(person.get("name") or user_id), 80))
-            problem = explain_ineligible_user(person, me.team, user_id, me.organization)
-            if problem:
-                is_incomplete = problem == _find_response_problem(person, user_id)
-                return AccountStatus(actor, problem, lookup_error=INCOMPLETE if is_incomplete else "")
-            # A token of the whole organisation has to name the workspace of a group.
-            if me.team == me.organization:
-                teams = list_workspaces(person, me.organization)
-            else:
-                teams = ("",)
-            return AccountStatus(actor, "", await self._find_usergroups(user_id, teams))
+            answer = await self._api.look_up("users.info", urgency, user=user_id)
         except CALL_ERRORS as error:
-            return AccountStatus(
-                actor, ineligible_reason=f"could not be looked up: {error_code(error)}", lookup_error=error_code(error)
-            )
-        except (LookupError, ConfigError) as error:
-            return AccountStatus(
-                actor, ineligible_reason=f"could not be looked up: {error.args[0]}", lookup_error=INCOMPLETE
-            )
+            code = error_code(error)
+            return AccountStatus(actor, ineligible_reason=f"could not be looked up: {code}", lookup_error=code), {}
+        user_info = answer.get("user")
+        person: Mapping[str, Any] = user_info if isinstance(user_info, Mapping) else {}
+        actor = Actor("slack", f"{team}:{user_id}", sanitize_text(str(person.get("name") or user_id), 80))
+        problem = explain_ineligible_user(person, me.team, user_id, me.organization) or ""
+        is_incomplete = problem == _find_response_problem(person, user_id)
+        return AccountStatus(actor, problem, lookup_error=INCOMPLETE if is_incomplete else ""), person
 
-    async def _find_usergroups(self, user: str, teams: Sequence[str]) -> frozenset[str]:
+    async def _add_usergroups(self, account: AccountStatus, person: Mapping[str, Any]) -> AccountStatus:
+        """Read each group on its own, so that one that fails or hangs does not hide the others. Raises ConfigError."""
+        me = self._api.me
+        # A token of the whole organisation has to name the workspace of a group.
+        teams = list_workspaces(person, me.organization) if me.team == me.organization else ("",)
         groups = sorted(set(self._usergroups()))
-        return frozenset([group for group in groups if await self._is_in_usergroup(user, group, teams)])
+        max_wait = NAMED_APPROVER_WAIT_SECONDS if groups and self._is_named_approver(account.actor) else None
+        memberships: set[str] = set()
+        errors: dict[str, str] = {}
+
+        async def read(group: str) -> None:
+            try:
+                async with asyncio.timeout(max_wait):
+                    if await self._is_in_usergroup(person["id"], group, teams):
+                        memberships.add(group)
+            except CALL_ERRORS as error:
+                errors[group] = error_code(error)
+            except LookupError:
+                errors[group] = INCOMPLETE
+
+        await asyncio.gather(*map(read, groups))
+        for group, code in errors.items():
+            log.warning("slack.usergroup.unread", usergroup=group, fault=code)
+        return replace(account, usergroups=frozenset(memberships), unread_usergroups=tuple(sorted(errors.items())))
 
     async def _is_in_usergroup(self, user: str, group: str, teams: Sequence[str]) -> bool:
         for team in teams:
+            workspace = {"team_id": team} if team else {}
             try:
-                answer = await self._api.client.usergroups_users_list(usergroup=group, team_id=team or None)
+                answer = await self._api.look_up("usergroups.users.list", Urgency.ANSWER, usergroup=group, **workspace)
             except SlackApiError as error:
                 if team and error_code(error) == "no_such_subteam":
                     continue  # a group of another workspace
@@ -158,10 +197,10 @@ class ChannelProblem:
     text: str
 
 
-async def check_channel(api: SlackApi, channel: str) -> ChannelProblem | None:
+async def check_channel(api: SlackApi, channel: str, urgency: Urgency = Urgency.RESULT) -> ChannelProblem | None:
     """The reason not to post or accept decisions here: the channel is, or may be, externally shared."""
     try:
-        answer = await api.client.conversations_info(channel=channel)
+        answer = await api.look_up("conversations.info", urgency, channel=channel)
     except CALL_ERRORS as error:
         return ChannelProblem(error_code(error), f"{NOT_LOOKED_UP}: {error_code(error)}")
     channel_info = answer.get("channel")
@@ -180,8 +219,8 @@ def check_sharing(channel: Mapping[str, Any]) -> ChannelProblem | None:
     return None
 
 
-async def explain_unusable_channel(api: SlackApi, channel: str) -> str | None:
-    problem = await check_channel(api, channel)
+async def explain_unusable_channel(api: SlackApi, channel: str, urgency: Urgency = Urgency.RESULT) -> str | None:
+    problem = await check_channel(api, channel, urgency)
     return problem.text if problem else None
 
 

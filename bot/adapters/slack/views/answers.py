@@ -209,6 +209,18 @@ def short_answer(title: str, *lines: str) -> Message:
     return Message(fallback_text(title, *lines), (rich_text_block(bold_line(title), *map(text_line, lines)),))
 
 
+def unlogged_message(reason: str) -> Message:
+    return short_answer("This request was not recorded in the audit log.", reason)
+
+
+def add_unlogged_note(message: Message, reason: str) -> Message:
+    """Say that the audit log could not record the request, unless `reason` is empty."""
+    if not reason:
+        return message
+    note = unlogged_message(reason)
+    return replace(message, text=fallback_text(note.text, message.text), blocks=(*note.blocks, *message.blocks))
+
+
 def clarification_message(said: str, names: Sequence[str], buttons: Sequence[Sequence[str]]) -> Message:
     """Suggest what the user may have meant. `names` are shown in bold.
 
