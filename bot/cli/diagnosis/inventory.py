@@ -18,6 +18,7 @@ from bot.cli.options import (
     run_coroutine,
 )
 from bot.cli.progress import show_hosts_done
+from bot.core.hosts.expected import hide_expected_secrets
 from bot.core.hosts.host import HostFailure, Transport
 from bot.core.hosts.selector import select_hosts
 from bot.core.text import sanitize_text
@@ -55,7 +56,8 @@ def list_hosts(
     ]
     if output is Format.JSON:
         hidden_fields = {"key", "certificate", "ssh_args"}  # these may be sensitive
-        terminal.print_json([host.model_dump(mode="json", exclude=hidden_fields) for host in hosts])
+        documents = [host.model_dump(mode="json", exclude=hidden_fields) for host in hosts]
+        terminal.print_json([fields | {"expect": hide_expected_secrets(fields["expect"])} for fields in documents])
     else:
         table = terminal.create_table("host", "address", "user", "transport", "groups", "labels")
         for host in hosts:

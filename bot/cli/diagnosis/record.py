@@ -11,6 +11,7 @@ from bot.core.errors import RequestError
 from bot.core.hosts.host import HostFailure
 from bot.core.hosts.selector import select_hosts
 from bot.core.text import format_first_names
+from bot.core.url_credentials import hide_credentials
 from bot.core.visit.recording import Recording, dump_recording, list_undotted_names
 
 EXIT_UNREACHABLE = 3
@@ -58,7 +59,8 @@ def record(
             if raw or isinstance(original, HostFailure):
                 return original
             probes = app.operations.observer.probes
-            anonymized, kept_words = anonymize_recording(original, name or "host", selected_playbooks, probes)
+            new_name = hide_credentials(name or "host")
+            anonymized, kept_words = anonymize_recording(original, new_name, selected_playbooks, probes)
             if kept_words:
                 names = format_first_names(sorted(list_undotted_names(original)), 10)
                 terminal.print_note(f"a name is also a word that the diagnosis needs, so these may remain: {names}")

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from bot.core.hosts.endpoint import parse_endpoint
+from bot.core.hosts.url import hide_queries, hide_secrets, is_url
 
 EXPECTED_SECTIONS = ("ipvs", "reach")
 
@@ -16,6 +17,17 @@ def merge_expected(base: Any, override: Any) -> Any:
     for key, value in override.items():
         merged_values[key] = merge_expected(base.get(key), value)
     return merged_values
+
+
+def hide_expected_secrets(value: Any) -> Any:
+    """A copy of `expect` that may be shown. Any section can have URLs, because playbooks declare their own."""
+    if isinstance(value, Mapping):
+        return {hide_expected_secrets(key): hide_expected_secrets(item) for key, item in value.items()}
+    if isinstance(value, list | tuple):
+        return [hide_expected_secrets(item) for item in value]
+    if not isinstance(value, str):
+        return value
+    return hide_secrets(value) if is_url(value) else hide_queries(value)
 
 
 def normalize_endpoint(text: str) -> str:

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 from bot.core.durations import parse_seconds
 from bot.core.errors import RequestError, suggest_name
-from bot.core.hosts.url import DEFAULT_PORTS, Url, parse_url
+from bot.core.hosts.url import DEFAULT_PORTS, Url, hide_queries, parse_url
 from bot.core.text import sanitize_text
 
 SECTION = "http"
@@ -51,7 +51,7 @@ def read_http_checks(raw: Any) -> Mapping[str, HttpCheck]:
         try:
             checks[str(name)] = _read_check(raw_check)
         except RequestError as error:
-            raise RequestError(f"{SECTION}.{sanitize_text(str(name), 60)}: {error}") from None
+            raise RequestError(f"{SECTION}.{sanitize_text(hide_queries(str(name)), 60)}: {error}") from None
     return checks
 
 
@@ -61,7 +61,7 @@ def _read_check(raw_check: Any) -> HttpCheck:
     for key in raw_check:
         if key not in _ALLOWED_KEYS:
             hint = suggest_name(str(key), _ALLOWED_KEYS) or f"; use {', '.join(_ALLOWED_KEYS)}"
-            raise RequestError(f'unknown key "{sanitize_text(str(key), 40)}"{hint}')
+            raise RequestError(f'unknown key "{sanitize_text(hide_queries(str(key)), 40)}"{hint}')
     if not raw_check.get("url"):
         raise RequestError(f'"url" is missing; write {EXAMPLE}')
     url = parse_url(_read_text(raw_check, "url").strip())

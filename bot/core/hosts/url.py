@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from urllib.parse import quote
 
 from bot.core.errors import RequestError
+from bot.core.url_credentials import hide_credentials
 
 URL_CHARACTERS = "A-Za-z0-9._~$&'()*+,;=:@/%-"
 """What the gate accepts in a path, as a bracket expression. "!" is special in its types, so it is percent-encoded."""
@@ -15,6 +16,8 @@ MAX_LENGTH = 1_000
 HIDDEN_QUERY = "?…"
 _NO_CREDENTIALS = "netdiag does not send credentials: remove the user name and password from the URL"
 _URL = re.compile(r"(?P<scheme>[A-Za-z]+)://(?P<authority>[^/?#]*)(?P<path>[^?#]*)(?:\?(?P<query>[^#]*))?(?:#.*)?")
+_QUERY = re.compile(r"(?<!\S)([^\s?/]*+/[^\s?]*+|[^\s?]++(?=\?[\w.-]*=))\?\S*[^\s\"'}\]),;:]")
+"""A "?" after a path, or before a parameter. The punctuation that ends the word belongs to the sentence."""
 _UNSAFE_CHARACTER = re.compile(f"[^?{URL_CHARACTERS}]")
 
 
@@ -83,6 +86,11 @@ def hide_secrets(text: str) -> str:
     if _has_credentials(rest, authority):
         return f"{scheme}{separator}***"
     return scheme + separator + re.sub(r"(?s)[?#].*", HIDDEN_QUERY, rest)
+
+
+def hide_queries(text: str) -> str:
+    """Text from the inventory without the query string of any URL in it, even of one that lacks its scheme."""
+    return _QUERY.sub(rf"\1{HIDDEN_QUERY}", hide_credentials(text))
 
 
 def _has_credentials(text: str, authority: str) -> bool:

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
-from bot.core.hosts.expected import normalize_expected
+from bot.core.hosts.expected import hide_expected_secrets, normalize_expected
 from tests.fakes.playbooks import make_playbook, make_snapshot
 
 PLAYBOOK = make_playbook("""
@@ -52,3 +52,18 @@ def test_condition_can_read_inventory_expectations() -> None:
     assert [finding.id for finding in diagnose_snapshot([PLAYBOOK], make_snapshot(), {}).findings] == ["not-meant"]
     assert diagnose_snapshot([PLAYBOOK], matching_snapshot, {}).findings == ()
     assert [finding.id for finding in diagnose_snapshot([PLAYBOOK], other, {}).undecided] == ["not-meant"]
+
+
+@pytest.mark.parametrize(
+    ("text", "shown"),
+    [
+        ("http://a/b?c=d e", "http://a/b?…"),
+        ("a:80/b?c", "a:80/b?…"),
+        ("a?c=d", "a?…"),
+        ("not 'a/b?c=d'; correct it", "not 'a/b?…'; correct it"),
+        ("colou?r", "colou?r"),
+        ('did you mean "a/b"?', 'did you mean "a/b"?'),
+    ],
+)
+def test_only_query_strings_are_hidden(text: str, shown: str) -> None:
+    assert hide_expected_secrets({"key": [text, 1]}) == {"key": [shown, 1]}

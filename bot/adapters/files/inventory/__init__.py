@@ -15,6 +15,7 @@ from bot.adapters.files.inventory.host_count import check_partial_hosts
 from bot.adapters.files.inventory.sources import FILES, MAX_BYTES, Kind, SourceFile, find_files, split_paths
 from bot.core.errors import ConfigError
 from bot.core.hosts.host import Inventory
+from bot.core.hosts.url import hide_queries
 
 __all__ = ["DEFAULT_DIRECTORY", "FILES", "MAX_BYTES", "has_inventory", "load_inventory", "locate_inventory"]
 
@@ -31,6 +32,16 @@ def load_inventory(directory: Path, config_dir: Path | None = None, *, lenient: 
     `config_dir` (the configuration directory) or next to the inventory, else `~/.ssh/known_hosts`. With `lenient`, an
     error skips only the affected host and is recorded in `notes`.
     """
+    try:
+        inventory = _read_inventory(directory, config_dir, lenient=lenient)
+    except ConfigError as error:
+        # An error may quote the line of an HTTP check.
+        error.args = tuple(map(hide_queries, error.lines))
+        raise
+    return inventory.model_copy(update={"notes": tuple(map(hide_queries, inventory.notes))})
+
+
+def _read_inventory(directory: Path, config_dir: Path | None, *, lenient: bool) -> Inventory:
     paths = _find_paths(directory)
     for path in paths:
         check_access(path)
