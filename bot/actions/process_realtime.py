@@ -101,7 +101,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
 def _reason_to_refuse(router: VrrpInstance) -> str | None:
     name = f"keepalived[{router.pid}]"
     if router.policy in ("rr", "fifo"):
-        return f"{name} is already real-time ({router.policy}, priority {router.realtime_priority}): nothing to do"
+        return f"nothing to do: {name} is already real-time ({router.policy}, priority {router.realtime_priority})"
     if router.policy == "deadline":
         return f"{name} uses SCHED_DEADLINE, which already has priority over real time"
     if router.realtime_denied:

@@ -372,6 +372,7 @@ def _change_document(status: ChangeStatus) -> dict[str, object]:
         "follow_up": record.follow_up,
         "reverts": change.reverts,
         "others": [other.model_dump() for other in change.others],
+        **({"skipped": list(change.skipped)} if change.skipped else {}),
         "later": [{"change": step.change, "action": step.action, "with": dict(step.with_)} for step in change.later],
         **status.document(),
     }

@@ -25,11 +25,15 @@ class Params(BaseModel):
 
 
 P = TypeVar("P", bound=Params)
+NOTHING_TO_DO = "nothing to do"
 
 
 @dataclass(frozen=True, slots=True)
 class Refused:
-    """Why the action was not planned: nothing to do, target not found on this host, unsafe value, or no evidence."""
+    """Why the action was not planned: nothing to do, target not found on this host, unsafe value, or no evidence.
+
+    If the host already has the requested state, begin the reason with "nothing to do": a rollout then skips the host.
+    """
 
     reason: str
     final: bool = False

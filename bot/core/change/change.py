@@ -262,6 +262,8 @@ class Change(FrozenModel):
     """The group or pattern that selected this host and `others`, as it was typed."""
     rollback_refusal: str = _omit_if_empty()
     """Why a request for its rollback would be refused. The host still rolls it back if it fails."""
+    skipped: tuple[str, ...] = _omit_if_empty(())
+    """The hosts of `target` that were left out because they already had the requested state."""
 
     def canonical_json(self) -> bytes:
         document = self.model_dump(mode="json", by_alias=True)

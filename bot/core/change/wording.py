@@ -50,6 +50,11 @@ def describe_other_hosts(change: Change) -> str:
     return f"{change.host} first, then {', '.join(list_hosts(change)[1:])}; stops at the first failure"
 
 
+def describe_skipped_hosts(change: Change) -> str:
+    verb = "has" if len(change.skipped) == 1 else "have"
+    return f"{', '.join(change.skipped)} already {verb} this setting" if change.skipped else ""
+
+
 def outline_change(change: Change) -> Outline:
     """The change on its own host, with all its steps."""
     plans = [step.plan for step in list_steps(change)]

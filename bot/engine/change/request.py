@@ -36,7 +36,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.preflight import add_probe_facts
 from bot.engine.change.propose import NO_FINDING, ProposalRequest, propose_change
-from bot.engine.change.rollout import MAX_HOSTS, propose_rollout
+from bot.engine.change.rollout import MAX_HOSTS, check_covered_hosts, propose_rollout
 from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.run import IDENTITY_FAILURES
 from bot.engine.status import read_findings
@@ -91,12 +91,10 @@ async def request_direct_change(
         proposal = await propose_rollout(context, requests, change_request.target)
     else:
         proposal = await propose_change(context, requests[0])
+        await check_covered_hosts(context, proposal, (hosts[0].name,))
     record = await context.store.get(proposal.change) if proposal.refused is None else None
     if record is None:
         raise NotProposed(proposal.refused or f"change {proposal.change} no longer exists; request it again")
-    covered_hosts = [record.change.host, *(other.host for other in record.change.others)]
-    if covered_hosts != [host.name for host in hosts]:
-        raise NotProposed(f"change {record.change.id} already covers this for other hosts; approve or deny it first")
     return record
 
 

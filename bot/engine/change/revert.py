@@ -165,6 +165,7 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
             "reason": "",
             "others": (),
             "target": "",
+            "skipped": (),
             "follows": "",
             "step": 0,
             "steps": 0,

@@ -5,17 +5,19 @@ drafts and become changes only on their turn, when the first one's votes are rec
 nothing to cancel.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 
+from bot.core.change.action import NOTHING_TO_DO
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect, required_approval, stop_rollout
 from bot.core.change.change import Change, OtherHost, Plan
 from bot.core.change.change_request import NotProposed
 from bot.core.change.policy import ApprovalRequirement, PolicyDenial
-from bot.core.change.wording import outline_change
+from bot.core.change.wording import list_hosts, outline_change
 from bot.core.report.report import Finding, Proposal
 from bot.core.status.change import GOOD_EFFECTS, SETTLED_STATES, change_status, find_phase, is_finished, is_past_expiry
+from bot.core.text import format_first_reasons
 from bot.core.timestamps import format_timestamp
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.covered import continue_each, start_covered_change
@@ -34,18 +36,29 @@ BATCH_SIZE = 5
 
 
 async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalRequest], target: str = "") -> Proposal:
-    """Propose the same change on all hosts, with the first as the canary. Raises NotProposed if any host refuses."""
-    drafts = [await draft_change(context, request) for request in requests]
-    host_drafts = [(request.host.name, draft) for request, draft in zip(requests, drafts, strict=True)]
-    refusals_by_host = {host: draft.refused for host, draft in host_drafts if isinstance(draft, Proposal)}
-    if refusals_by_host:
-        remaining_hosts = ",".join(
-            request.host.name for request in requests if request.host.name not in refusals_by_host
-        )
-        details = "; ".join(f"{host}: {reason}" for host, reason in list(refusals_by_host.items())[:5])
-        advice = f"Request it for the other hosts: {remaining_hosts}" if remaining_hosts else "No hosts remain"
-        raise NotProposed(f"{details}. {advice}")
-    canary, *other_drafts = [draft for draft in drafts if isinstance(draft, Change)]
+    """Propose the same change on the hosts that need it, the first as the canary. Raises NotProposed if any refuses."""
+    canary, request = await _draft_rollout(context, requests, target)
+    proposal = await submit_draft(context, request, canary)
+    await check_covered_hosts(context, proposal, list_hosts(canary))
+    return proposal
+
+
+async def check_covered_hosts(context: ChangeContext, proposal: Proposal, hosts: tuple[str, ...]) -> None:
+    """Raise NotProposed if the proposal is an earlier, equivalent change that names other hosts."""
+    record = await context.store.get(proposal.change) if proposal.refused is None else None
+    if record and list_hosts(record.change) != hosts:
+        raise NotProposed(f"change {record.change.id} already covers this for other hosts; approve or deny it first")
+
+
+async def _draft_rollout(
+    context: ChangeContext, requests: Sequence[ProposalRequest], target: str
+) -> tuple[Change, ProposalRequest]:
+    """Store the drafts of the later hosts, and return the canary's with its request."""
+    results = [(request, await draft_change(context, request)) for request in requests]
+    refusals = {request.host.name: draft.refused or "" for request, draft in results if isinstance(draft, Proposal)}
+    _check_refusals(refusals, [request.host.name for request in requests])
+    requests = [request for request in requests if request.host.name not in refusals]
+    canary, *other_drafts = [draft for _, draft in results if isinstance(draft, Change)]
     _require_same_script(canary, other_drafts)
     requirement = await _find_common_approval(context, (canary, *other_drafts))
     now = context.clock.now()
@@ -63,7 +76,8 @@ async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalReq
         "changes": [change.model_dump(mode="json", by_alias=True) for change in other_changes],
         "findings": findings,
     }
-    await context.store.put_value(value_kinds.ROLLOUT, canary.id, rollout_data)
+    if other_changes:
+        await context.store.put_value(value_kinds.ROLLOUT, canary.id, rollout_data)
     other_hosts = tuple(
         OtherHost(
             host=change.host,
@@ -75,7 +89,20 @@ async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalReq
         )
         for change in other_changes
     )
-    return await submit_draft(context, requests[0], canary.model_copy(update={"others": other_hosts, "target": target}))
+    canary = canary.model_copy(update={"others": other_hosts, "target": target, "skipped": tuple(refusals)})
+    return canary, requests[0]
+
+
+def _check_refusals(refusals: Mapping[str, str], hosts: Sequence[str]) -> None:
+    """Raise NotProposed unless the refusals are all of hosts that need no change, and another host does."""
+    failures = {host: reason for host, reason in refusals.items() if not reason.startswith(NOTHING_TO_DO)}
+    remaining_hosts = ",".join(host for host in hosts if host not in refusals)
+    if remaining_hosts and not failures:
+        return
+    details = format_first_reasons([f"{host}: {reason}" for host, reason in (failures or refusals).items()], 5)
+    if remaining_hosts:
+        raise NotProposed(f"{details}. Request it for the other hosts: {remaining_hosts}")
+    raise NotProposed(f"{details}. No other host needs this change" if failures else details)
 
 
 def _require_same_script(canary: Change, others: Sequence[Change]) -> None:

@@ -1,6 +1,7 @@
 """The same change on several hosts: one approval for exactly these, one host first, and a stop at the first failure."""
 
 import asyncio
+import json
 import re
 from dataclasses import replace
 from pathlib import Path
@@ -8,6 +9,8 @@ from typing import Any
 
 import pytest
 
+from bot.adapters.slack.views.approval_card import write_approval_text
+from bot.adapters.slack.views.card_context import CardContext
 from bot.adapters.slack.views.change_card import build_change_card
 from bot.cli import terminal
 from bot.cli.views.change import render_plan
@@ -15,11 +18,13 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.change.change import Undo
 from bot.core.change.change_request import NotProposed
 from bot.core.change.policy import ApproverGroup, PolicyRule, RuleApproval
+from bot.core.change.wording import list_hosts
 from bot.core.errors import RequestError
 from bot.core.report.report import Risk
 from tests.adapters.slack.cards import read_message
 from tests.engine.change.rollout_fleet import HOST_NAMES, Fleet, request_rollout
 from tests.fakes.approval import BOB, POLICY, make_slack_account
+from tests.fakes.hostile_text import join_runs
 
 
 @pytest.fixture
@@ -100,10 +105,42 @@ async def test_incompatible_hosts_must_be_requested_separately(fleet: Fleet) -> 
     with pytest.raises(NotProposed, match=r"node-1 needs 1 of .* but node-2 needs 2 of .*; request them separately"):
         await request_rollout(fleet, "web")
     fleet.first.policy.current = POLICY
-    fleet.worlds[HOST_NAMES[1]].host.value.write_text("new\n")
-    with pytest.raises(NotProposed, match=r"node-2: nothing to do.* Request it for the other hosts: node-1$"):
-        await request_rollout(fleet, "web")
+    fleet.worlds["node-2"].visit_result = lambda: replace(fleet.first.snapshot(), not_root_reason="no sudo")
+    for name in HOST_NAMES[2:]:
+        fleet.worlds[name].host.value.write_text("new\n")
+    with pytest.raises(NotProposed, match=r"^node-2: [^;]* no sudo. Request it for the other hosts: node-1$"):
+        await request_rollout(fleet)
     assert not fleet.first.store.records
+
+
+@pytest.mark.parametrize("changing", [("node-2", "node-4"), ("node-3",)])
+async def test_hosts_that_have_the_value_are_skipped_and_named(
+    fleet: Fleet, capsys: pytest.CaptureFixture[str], changing: tuple[str, ...]
+) -> None:
+    skipped = tuple(name for name in HOST_NAMES if name not in changing)
+    for name in skipped:
+        fleet.worlds[name].host.value.write_text("new\n")
+    record = await request_rollout(fleet)
+    assert (list_hosts(record.change), record.change.skipped) == (changing, skipped)
+    note = f"{', '.join(skipped)} already have this setting"
+    card = write_approval_text(record, CardContext(fleet.first.clock.now()))
+    assert card.text.startswith(f"{', '.join(changing)}: ")
+    assert note in json.dumps(join_runs(card.blocks))
+    terminal.stdout().print(render_plan(record, None))
+    assert note in " ".join(capsys.readouterr().out.split())
+    bot = fleet.bot()
+    await bot.approve(record.change.id, make_slack_account(BOB))
+    await bot.wait_until_settled(record.change.id)
+    assert fleet.values == ["new"] * len(HOST_NAMES)
+    assert tuple(name for name, world in fleet.worlds.items() if world.host.write_count) == changing
+    assert (await bot.revert(record.change.id, make_slack_account(BOB))).change.skipped == ()
+
+
+async def test_nothing_is_proposed_if_every_host_has_the_value(fleet: Fleet) -> None:
+    for world in fleet.worlds.values():
+        world.host.value.write_text("new\n")
+    with pytest.raises(NotProposed, match=r"^node-1: nothing to do.*; node-2: nothing to do: it is new already$"):
+        await request_rollout(fleet, "web")
 
 
 async def test_hosts_with_different_approver_groups_cannot_share_an_approval(fleet: Fleet) -> None:

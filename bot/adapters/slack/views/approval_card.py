@@ -32,6 +32,7 @@ from bot.core.change.sequence import list_irreversible_steps, overall_risk
 from bot.core.change.wording import (
     describe_change_hosts,
     describe_other_hosts,
+    describe_skipped_hosts,
     describe_steps,
     describe_until_restart,
     format_step,
@@ -131,6 +132,7 @@ def _list_paragraphs(record: ChangeRecord) -> Iterator[tuple[str, Sequence[tuple
     yield "Note", [("", describe_until_restart(change))]
     if describe_change_hosts(change) != ", ".join(list_hosts(change)):
         yield "Hosts", [("", describe_other_hosts(change))]
+    yield "Skipped", [("", describe_skipped_hosts(change))]
     yield "Needs approval again", [("", explain_lost_approval(record))]
 
 

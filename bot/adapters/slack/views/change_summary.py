@@ -27,6 +27,7 @@ from bot.core.change.sequence import follow_chain, list_repeated_steps, list_ste
 from bot.core.change.wording import (
     describe_failure,
     describe_other_hosts,
+    describe_skipped_hosts,
     describe_undo,
     describe_verification,
     group_by_hosts,
@@ -67,6 +68,7 @@ def _list_caveats(change: Change) -> Iterator[Element]:
     yield from labeled_host_lines("Does not fix", group_by_hosts(change, lambda outline: outline.not_fixed))
     yield from labeled_host_lines("Not persistent", group_by_hosts(change, lambda outline: outline.keep))
     yield from _labeled_lines("Order", describe_other_hosts(change))
+    yield from _labeled_lines("Skipped", describe_skipped_hosts(change))
     yield from _labeled_lines("Automatic rollback", _describe_rollback_trigger(change))
     yield from _labeled_lines("Verification", describe_verification(change))
     yield from _labeled_lines("May follow, with a separate approval", follow_ups)

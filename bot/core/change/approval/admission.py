@@ -174,7 +174,7 @@ def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) ->
     )
     reasons = (
         (old.approval != new.approval, "the access policy has changed"),
-        (old_hosts != new_hosts, "the set of hosts has changed"),
+        (old_hosts != new_hosts or new.change.skipped not in ((), old.change.skipped), "the set of hosts has changed"),
         (len(old.change.later) != len(new.change.later) and not old.change.reason, "its steps have changed"),
         (new.change.reason not in {"", old.change.reason}, "it was requested with a different reason"),
         (has_other_cause and not old.change.reason, "it was for another finding"),
