@@ -60,6 +60,7 @@ def propose(
       netdiag propose node-3 sysctl.set net.ipv4.tcp_rmem=4096 131072 6291456 --reason INC-4711
       netdiag propose lb-1 ipvs.timeouts tcpfin=30 --reason "closed connections are filling the table"
       netdiag propose lb-1 ipvs.prune service=10.96.0.10:6379 real_server=10.244.1.7:80 --reason "the pod is gone"
+      netdiag propose lb-1 ipvs.drain service=10.96.0.10:6379 real_server=10.244.1.8:80 --reason "kernel upgrade"
       netdiag propose node-3 service.restart unit=nginx --reason "socket leak"
     """
     change_request = DirectChangeRequest(host, action, parse_words(parameters or []), reason)

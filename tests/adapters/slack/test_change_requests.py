@@ -14,6 +14,7 @@ from bot.adapters.slack.views.forms.run import RunFormOrigin
 from bot.blockkit import find_violations
 from bot.core.change.approval import Effect
 from bot.core.change.guide import Target
+from bot.core.hosts.host import Host, Inventory
 from bot.core.people import AccountStatus, Actor
 from tests.adapters.slack.catalogs import CATALOGS
 from tests.adapters.slack.fake_slack import DONE
@@ -182,6 +183,14 @@ def test_a_partial_request_leaves_only_the_targets_that_agree_with_it() -> None:
 def test_any_spelling_of_a_service_selects_it_in_the_menu(service: str) -> None:
     menu = build_form("ipvs.prune", {"service": service, "real_server": "10.0.1.8"}, REAL_SERVERS)[form.TARGET]
     assert menu["initial_option"]["value"] == "service=10.96.0.10:80/tcp real_server=10.0.1.8:80"
+
+
+def test_a_real_server_can_be_named_like_its_host() -> None:
+    catalog = replace(CATALOG, inventory=Inventory(hosts={"web-2": Host(name="web-2", address="10.0.1.7")}))
+    command = Command(CommandWord.PROPOSE, "node-1", ("ipvs.drain",), {"real_server": "web-2"}, "x")
+    view = form.build_change_request_form(catalog, RunFormOrigin("C1"), command, REAL_SERVERS)
+    (menu,) = (block["element"] for block in view["blocks"] if block.get("block_id") == form.TARGET)
+    assert menu["initial_option"]["value"] == "service=10.96.0.10:80/tcp real_server=10.0.1.7:80"
 
 
 def test_the_prune_form_marks_the_dead_real_server() -> None:

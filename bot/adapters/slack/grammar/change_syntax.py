@@ -14,16 +14,18 @@ from bot.core.text import sanitize_text
 
 _BECAUSE = re.compile(r"(?:^|[\s,;]+)because(?:\s+|$)", re.IGNORECASE)
 _ANYWHERE = ("on <target>", "<target:hosts>", "<param>")
+_REAL_SERVER = (
+    Phrase("<target> <service> <real_server:endpoint>", ("<param>",)),
+    Phrase("<target>? <real_server:endpoint> from <service>", _ANYWHERE),
+    Phrase("<service> <real_server:endpoint>", ("<param>",)),
+    Phrase("<real_server:endpoint> on|from <target>", ("<param>",)),
+    Phrase("<target>?", ("on <target>", "<param>", "<service>", "<real_server:endpoint>")),
+)
 
 SYNTAX: Mapping[str, Sequence[Phrase]] = {
     "sysctl.set": (Phrase("sysctl? <target>?", (*_ANYWHERE, "<key> to? <value:numbers>")),),
-    "ipvs.prune": (
-        Phrase("<target> <service> <real_server:endpoint>", ("<param>",)),
-        Phrase("<target>? <real_server:endpoint> from <service>", _ANYWHERE),
-        Phrase("<service> <real_server:endpoint>", ("<param>",)),
-        Phrase("<real_server:endpoint> on|from <target>", ("<param>",)),
-        Phrase("<target>?", ("on <target>", "<param>", "<service>", "<real_server:endpoint>")),
-    ),
+    "ipvs.prune": _REAL_SERVER,
+    "ipvs.drain": _REAL_SERVER,
     "ipvs.timeouts": (Phrase("<target>?", (*_ANYWHERE, "<tcp:seconds> <tcpfin:seconds> <udp:seconds>")),),
     "service.restart": (
         Phrase("<target> <unit:word>", ("<param>",)),

@@ -139,6 +139,11 @@ _SERVER_PARTS = (
 )
 _IT = ("it|that|this service= real_server=", f"it|that|this real_server= from|out-of|in {_SERVICE}")
 
+_DRAIN = "drain|depool|de-pool|cordon|quiesce"
+_ROTATION = "the? rotation|service|pool|ipvs-pool|load-balancer|lb|load-balancing"
+_SERVER_OR_HOST = f"{_THE} {_IPVS}? {_SERVER_NOUN}? <real_server:endpoint>|<real_server:host> {_SERVER_NOUN}?"
+_DRAIN_PARTS = (*_SERVER_PARTS, f"and? set? its? weight {_TO}? 0|zero", "gracefully")
+
 _RESTART = "restart|bounce|recycle|cycle"
 _UNIT = "the? <target:hosts>? <unit:name> service|daemon|unit|process?"
 _RUN = "run|execute|launch|trigger|kick-off|fire"
@@ -267,12 +272,49 @@ PARAPHRASES: Sequence[Paraphrase] = (
         )
     ),
     *_list(
+        _request("drain"),
+        [
+            f"gracefully? {_DRAIN} {_THE} {_IPVS}? {_REAL_SERVER}",
+            f"gracefully? {_DRAIN} {_SERVER_OR_HOST}",
+            f"{_DRAIN} <target:host> <real_server:endpoint>",
+            f"{_DRAIN} <target:host> <service> <real_server:host>",
+            f"{_DRAIN}|move|shift|take the? traffic|connections from|off|off-of|away-from|to {_SERVER_OR_HOST}",
+            f"take|pull|move {_SERVER_OR_HOST} on? <target>? out-of|from|off {_ROTATION}",
+            f"take|pull|move {_SERVER_OR_HOST} out-of|from|off {_SERVICE}",
+            f"take|pull {_THE} {_SERVER_NOUN}? <real_server:endpoint> out|offline",
+            f"take-out|pull|disable {_THE} {_IPVS}? {_SERVER_NOUN}? <real_server:endpoint>",
+            f"{_PRUNE} {_SERVER_OR_HOST} from|out-of rotation",
+            f"put {_SERVER_OR_HOST} in|into maintenance mode? on <target>",
+            f"put {_SERVER} in|into maintenance mode?",
+            f"stop sending|routing? new? traffic|connections|requests|clients to {_SERVER_OR_HOST}",
+            f"set|drop|lower|change the? weight of|for|on {_SERVER_OR_HOST} on? <target>? {_TO} 0|zero",
+            f"set|drop|lower|change {_SERVER} {_TO}? weight {_TO}? 0|zero",
+            f"set? weight {_TO}? 0|zero for|on {_SERVER}",
+            f"zero|zero-out the? weight of|for|on {_SERVER_OR_HOST}",
+            f"{_DRAIN} it|that|this service= real_server=",
+            f"{_DRAIN} it|that|this real_server= from|out-of|in {_SERVICE}",
+            f"take|pull it|that|this service= real_server= out-of|from {_ROTATION}",
+            f"take|pull it|that|this real_server= out-of|from {_SERVICE}",
+        ],
+        _DRAIN_PARTS,
+    ),
+    *_list(
+        _request("drain"),
+        [
+            f"{_WANT} {_SERVER_OR_HOST} drained|out-of-rotation|taken-out-of-rotation",
+            f"{_SERVER_OR_HOST} {_NEEDS} be|come? drained|draining|out-of-rotation|taken-out-of-rotation",
+        ],
+        _DRAIN_PARTS,
+        has_verb=False,
+    ),
+    *_list(
         _request("prune"),
         [
             f"{_PRUNE} {_THE} {_STALE}? {_IPVS}? {_REAL_SERVER}",
             f"{_PRUNE} {_THE} {_STALE} {_IPVS}? server|servers",
             f"{_PRUNE} {_THE} {_STALE}? {_IPVS} {_SERVER_NOUN}",
-            f"{_PRUNE} {_SERVER}",
+            f"{_PRUNE} <target:host>? {_SERVER}",
+            f"{_PRUNE} <real_server:host> from|out-of {_POOL}",
             f"take|pull {_SERVER} out-of|from {_IPVS}|the-ipvs-table",
             f"take-out {_THE} {_STALE} {_SERVER_NOUN}? <real_server:endpoint>",
             f"take|pull {_THE} {_STALE} {_SERVER_NOUN}? <real_server:endpoint> out?",
@@ -444,6 +486,8 @@ PARAPHRASES: Sequence[Paraphrase] = (
             f"{_ROLL_BACK} change <target:logged_target>",
             f"{_ROLL_BACK} it|that|this|a-change",
             "roll it|that|this back",
+            "undrain|repool <about:endpoint>",
+            f"put|bring|add <about:endpoint> back in|into|to {_ROTATION}",
             f"{_ROLL_BACK} {_THE} <about:subject>? change|fix",
             f"{_ROLL_BACK} {_THE} {_LAST} <about:subject>? change|fix",
             f"{_ROLL_BACK} the? <about:subject> restart?",
@@ -452,6 +496,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
     ),
     *_list_exact("set", "sysctl.set"),
     *_list_exact("prune", "ipvs.prune"),
+    *_list_exact("drain", "ipvs.drain"),
     *_list_exact("timeouts", "ipvs.timeouts"),
     *_list_exact("restart", "service.restart"),
     *_list_exact("script", "script.run"),

@@ -122,7 +122,7 @@ SET = _any_of("""
     adjust bump change configure decrease disable double enable increase lower make modify put raise reduce set shorten
     tune turn-off turn-on tweak update
 """)
-REMOVE = _any_of("clean clean-up clear delete drain drop evict get-rid kick prune purge remove take-out")
+REMOVE = _any_of("clean clean-up clear delete drop evict get-rid kick prune purge remove take-out")
 STOP = _any_of("abort block cancel disable freeze halt hold pause stop suspend turn-off")
 RESUME = _any_of("allow continue enable lift re-enable reenable resume turn-on unblock unfreeze unhalt unpause")
 PAST_ACTIONS = _any_of(

@@ -65,6 +65,8 @@ def build_change_request_form(
     if sysctl_key and filled.params.keys().isdisjoint({"key", "value"}):
         other_params = {name: value for name, value in filled.params.items() if name != sysctl_key}
         filled = replace(filled, params={**other_params, "key": sysctl_key, "value": filled.params[sysctl_key]})
+    if real_server := catalog.inventory.hosts.get(filled.params.get("real_server", "")):  # "drain web-2 on lb-1"
+        filled = replace(filled, params={**filled.params, "real_server": real_server.address})
     blocks: list[Block] = [rich_text_block(text_line(text_run(notice, bold=True, max_length=1_000)))] if notice else []
     blocks.append(build_input(HOST, "Host", _host_select(catalog, filled.target), dispatch_action=True))
     action_options = [
