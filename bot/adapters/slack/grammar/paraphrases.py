@@ -256,6 +256,12 @@ PARAPHRASES: Sequence[Paraphrase] = (
         ],
         (*_TIMEOUT_PARTS, *_TIMEOUT_VALUES),
     ),
+    *_list(
+        _request("timeouts"),
+        [f"{_WANT}? the? {_IPVS} timeouts on? <target>? {_TO} <tcp:seconds> <tcpfin:seconds> <udp:seconds>"],
+        _TIMEOUT_PARTS,
+        has_verb=False,
+    ),
     *_list(_request("timeouts"), [f"{_SET} the? tcpfin"], (*_TIMEOUT_PARTS, f"{_TO}? <tcpfin:seconds>")),
     *(
         paraphrase
@@ -358,6 +364,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
             f"{_WANT}|do|{_NEEDS} a|an? <unit:name> restart|bounce",
             f"{_UNIT} on? <target>? {_NEEDS} a|be? restart|restarting|restarted|bounce|bouncing|bounced|kick",
             f"it? unit= {_NEEDS} a|be? restart|restarting|restarted|bounce|kick",
+            f"restart|bounce of {_UNIT} on? <target>? please|pls|plz",
             "<unit:name> restart on? <target>? please|pls|plz|needed|required",
         ],
         _ON_OR_BARE,

@@ -77,7 +77,9 @@ def build_change_request_form(
         blocks += _list_fields(catalog.actions[action_name], filled, targets)
     elif filled.params:
         blocks.append(_arguments_field([quote_word(f"{name}={value}") for name, value in filled.params.items()]))
-    blocks.append(_reason_field(filled.rest))
+    # In a filled-in form, unused options come last, so that a phone shows everything that is submitted.
+    unused_options = [block for block in blocks if filled.rest and filled.params and _is_unused_option(block)]
+    blocks = [*(block for block in blocks if block not in unused_options), _reason_field(filled.rest), *unused_options]
     if not origin.channel:
         blocks.append(build_input(CHANNEL, "Channel", build_channel_menu(CHANNEL)))
     return modal_view("Request a change", blocks, close="Close", submit="Request", callback=CALLBACK, origin=origin)
@@ -159,6 +161,10 @@ def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] 
     other_words = [quote_word(f"{name}={value}") for name, value in filled.params.items() if name not in shown_params]
     if action.takes_any_key or other_words:
         yield _arguments_field(other_words)
+
+
+def _is_unused_option(block: Block) -> bool:
+    return bool(block.get("optional")) and {"initial_value", "initial_option"}.isdisjoint(block["element"])
 
 
 def _reason_field(reason: str) -> Block:
