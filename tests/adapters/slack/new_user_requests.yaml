@@ -33,7 +33,7 @@
 - {text: "restart nginx on node-3", intent: "propose restart", command: "propose node-3 service.restart unit=nginx"}
 - {text: "restrat keepalived lb-1", intent: "propose restart", command: "propose lb-1 service.restart unit=keepalived"}
 - {text: "fix the default route on node-2", intent: "propose route fix", command: "diagnose node-2 routes*"}
-- {text: "remove node-4 from the ipvs pool on lb-1", intent: "propose real server removal", command: "*use prune HOST*"}
+- {text: "remove node-4 from the ipvs pool on lb-1", intent: "propose real server removal", command: "propose lb-1 ipvs.prune real_server=node-4"}
 - {text: "restart nginx", intent: "ask which host", command: "propose service.restart unit=nginx"}
 - {text: "set sysctl on node-1", intent: "ask key and value", command: "propose node-1 sysctl.set"}
 - {text: "roll back the last change on node-3", intent: "propose rollback", command: "rollback node-3 last"}
@@ -154,7 +154,7 @@
 - {text: "bounce nginx on node-2, not node-3", intent: "restart nginx on node-2 only", command: "propose node-2,!node-3 service.restart unit=nginx"}
 - {text: "change the default route on node-4 to 10.0.0.1", intent: "correct the route", command: "propose node-4 route.replace to=0.0.0.0/0 via=10.0.0.1"}
 - {text: "remove stale real server 10.0.0.14:80 from lb-1", intent: "remove the IPVS real server", command: "propose lb-1 ipvs.prune real_server=10.0.0.14:80"}
-- {text: "take node-4 out of the pool on lb-1", intent: "remove or drain the real server", command: "*use prune HOST*"}
+- {text: "take node-4 out of the pool on lb-1", intent: "remove or drain the real server", command: "propose lb-1 ipvs.drain real_server=node-4"}
 - {text: "undo that", intent: "rollback, ask which", command: "rollback"}
 - {text: "look at node-1 but don't restart anything", intent: "diagnose node-1", command: "diagnose node-1"}
 - {text: "what's waiting for approval", intent: "list pending approvals", command: "approve"}
