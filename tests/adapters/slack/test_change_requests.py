@@ -106,6 +106,12 @@ async def test_a_loose_command_opens_a_form_that_only_needs_to_be_submitted(bot:
     assert any(form.OPEN_CHANGE_FORM in actions(message) for message in bot.slack.ephemerals("alice"))
 
 
+async def test_a_loose_command_opens_the_form_in_a_direct_message_too(bot: Bot) -> None:
+    await bot.slack.command("alice", bot.slack.dm("alice"), f"/netdiag {LOOSE_REQUEST}")
+    await bot.slack.wait_until(lambda: any("timing out" in str(view.blocks) for view in bot.slack.views("alice")))
+    assert not bot.operations.change_requests
+
+
 async def test_a_loose_mention_offers_the_same_form_on_a_button(bot: Bot) -> None:
     await bot.slack.post_as("alice", "#netops", f"@netdiag {LOOSE_REQUEST}")
     [root] = bot.slack.messages("#netops")
