@@ -13,7 +13,8 @@ from bot.probes.unit_details import UnitDetails
 
 def plan_start(manager: str, unit: UnitDetails) -> Plan | Refused:
     if reason := _explain_refusal(unit):
-        return Refused(reason)
+        # A unit in a crash loop passes through these states all the time, so an approved start waits for it.
+        return Refused(reason, unread=unit.state in ("activating", "deactivating"))
     # Without this, systemd refuses a unit that has reached its start limit. It would delete a transient unit.
     needs_reset = unit.state == "failed" and not unit.transient
     reset_steps = [("systemctl", "reset-failed", unit.name)] if needs_reset else []
