@@ -1,5 +1,6 @@
 """Holds what several actions need: parameters, facts, and checks of processes, services and namespaces."""
 
+import re
 from collections.abc import Iterable, Mapping
 from typing import Any, Protocol, TypeVar
 
@@ -7,7 +8,7 @@ from pydantic import Field
 
 from bot.core.change.action import Params, Refused
 from bot.core.change.change import Argv, CompareMode, HostCheck
-from bot.core.change.command import START_TIME_AWK
+from bot.core.change.command import NETNS_FILE, START_TIME_AWK
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
@@ -83,6 +84,27 @@ def find_namespace(facts: NetnsFacts, netns: str) -> Namespace | None:
     return facts.namespaces.get(netns)
 
 
+class PinnedNamespace(Namespace):
+    """A namespace without a process. It is entered through its mount."""
+
+    file: str
+
+
+def find_pinned_namespace(snapshot: Snapshot, netns: str) -> PinnedNamespace | None:
+    """Most probes read a namespace through a process, so only an action that has other facts can use this."""
+    facts = snapshot.facts("netns")
+    if not isinstance(facts, NetnsFacts) or netns not in facts.pinned:
+        return None
+    file = facts.files.get(netns, "")
+    if not re.fullmatch(NETNS_FILE, file):
+        return None
+    no_owner: dict[str, Any] = dict.fromkeys(("process", "container", "container_runtime", "pod", "unit"), "")
+    label = get_name(facts, netns)
+    return PinnedNamespace(
+        id=netns, host=False, pid=0, start_time=0, processes=0, label=label, mounted=True, file=file, **no_owner
+    )
+
+
 def require_facts_of_namespace(
     snapshot: Snapshot, netns: str, probe: str, facts_type: type[F]
 ) -> tuple[Namespace, F] | Refused:
@@ -104,8 +126,8 @@ def explain_unread_namespace(facts: NetnsFacts, netns: str) -> str:
         mount_name = next((name for name, mounted_id in facts.named.items() if mounted_id == netns), "")
         example = f", for example with `ip netns exec {mount_name} sleep 1d`" if mount_name else ""
         return (
-            f"the network namespace {get_name(facts, netns)} has no process, and netdiag needs one to enter it for a "
-            f"change. Start one{example}, and keep it running while you may want a rollback"
+            f"the network namespace {get_name(facts, netns)} has no process, and netdiag needs one to plan this "
+            f"change. Start one{example}"
         )
     if facts.unseen:
         return f"the network namespace {netns} was not read: {facts.unseen[0]}"
@@ -141,6 +163,12 @@ def enter_namespace(namespace: Namespace) -> tuple[Argv, tuple[HostCheck, ...]]:
     """The prefix that runs a command in this namespace, and the checks that it is still the same namespace."""
     if namespace.host:
         return (), (check_in_namespace("self", namespace.id, "the host"),)
+    if isinstance(namespace, PinnedNamespace):
+        nsenter = ("nsenter", f"--net={namespace.file}")
+        gone = f"the network namespace {namespace.label} was deleted or replaced"
+        check = check_in_namespace("self", namespace.id, namespace.label)
+        update = {"argv": (*nsenter, *check.argv), "if_mismatch": gone, "if_error": gone}
+        return nsenter, (check.model_copy(update=update),)
     checks = (
         check_in_namespace(str(namespace.pid), namespace.id, namespace.label),
         check_same_process(namespace.pid, namespace.start_time),

@@ -13,6 +13,7 @@ from bot.actions._common import (
     NamespaceParams,
     describe_namespace,
     enter_namespace,
+    find_pinned_namespace,
     format_owner,
     require_facts,
     require_facts_of_namespace,
@@ -43,7 +44,7 @@ from bot.actions._sysctl_values import (
 )
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import Argv, HostCheck, Plan, Undo
-from bot.core.change.command import SECRET_SYSCTL_PATTERN, Command, write_script_call
+from bot.core.change.command import NETNS_FILE, SECRET_SYSCTL_PATTERN, Command, write_script_call
 from bot.core.change.guide import Guide, Target
 from bot.core.change.host_program import collapse_blanks
 from bot.core.errors import RequestError, suggest_name
@@ -51,6 +52,7 @@ from bot.core.report.report import Risk
 from bot.core.sysctl_key import find_interface, normalize_key
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
+from bot.probes._listings.sysctls import SysctlListing
 from bot.probes.forwarding import ForwardingFacts
 from bot.probes.net_config import NetConfigFacts
 from bot.probes.netns import Namespace, NetnsFacts
@@ -153,16 +155,10 @@ def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
     problem = _check_syntax(params.key, value) or explain_forbidden_change(params.key, "", value)
     if problem:
         return Refused(problem)
-    result = require_facts_of_namespace(snapshot, params.netns, "sysctl_net", SysctlFacts)
+    result = _read_old_value(params, snapshot)
     if isinstance(result, Refused):
         return result
-    namespace, sysctl_facts = result
-    if has_safe_range(params.key):
-        old = _read_known_key(params.key, namespace, sysctl_facts, snapshot)
-    else:
-        old = _read_other_key(params.key, namespace, snapshot)
-    if isinstance(old, Refused):
-        return old
+    namespace, old = result
     sockstat_result = require_facts(snapshot, "sockstat", SockstatFacts)
     if isinstance(sockstat_result, Refused) and params.key in MEMORY_LIMIT_KEYS:
         return sockstat_result
@@ -176,6 +172,22 @@ def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
     if problem:
         return Refused(problem)
     return _build_plan(params, namespace, (old, value), sockstat, snapshot)
+
+
+def _read_old_value(params: SysctlSet, snapshot: Snapshot) -> tuple[Namespace, str] | Refused:
+    namespace: Namespace
+    if pinned_namespace := find_pinned_namespace(snapshot, params.netns):
+        namespace, old = pinned_namespace, _read_listed_key(params.key, pinned_namespace, snapshot)
+    else:
+        result = require_facts_of_namespace(snapshot, params.netns, "sysctl_net", SysctlFacts)
+        if isinstance(result, Refused):
+            return result
+        namespace, sysctl_facts = result
+        if has_safe_range(params.key):
+            old = _read_known_key(params.key, namespace, sysctl_facts, snapshot)
+        else:
+            old = _read_other_key(params.key, namespace, snapshot)
+    return old if isinstance(old, Refused) else (namespace, old)
 
 
 def _check_syntax(key: str, value: str) -> str | None:
@@ -218,7 +230,21 @@ def _read_other_key(key: str, namespace: Namespace, snapshot: Snapshot) -> str |
     facts = require_facts(snapshot, "sysctl_keys", SysctlKeysFacts)
     if isinstance(facts, Refused):
         return facts
-    old = facts.namespaces.get(namespace.id, {}).get(key)
+    return _check_old_value(key, namespace, facts.namespaces.get(namespace.id, {}).get(key))
+
+
+def _read_listed_key(key: str, namespace: Namespace, snapshot: Snapshot) -> str | Refused:
+    """Only the listing of a direct request reads a namespace without a process."""
+    listing = require_facts(snapshot, "all_sysctls", SysctlListing)
+    if isinstance(listing, Refused):
+        return listing
+    old = list_values(snapshot, key).get(namespace.id)
+    if old is None and listing.unseen:
+        return Refused(f"{key} was not read {describe_namespace(namespace.label)}: {listing.unseen[0]}", unread=True)
+    return _check_old_value(key, namespace, old)
+
+
+def _check_old_value(key: str, namespace: Namespace, old: str | None) -> str | Refused:
     if old is None:
         return Refused(
             f"{key} does not exist {describe_namespace(namespace.label)}, or is read-only{suggest_name(key, KEYS)}"
@@ -438,6 +464,7 @@ _NAME = "[A-Za-z0-9_-]+"
 _NET_KEY = f"net([.]{_NAME})+!{SECRET_SYSCTL_PATTERN}|^net[.](core|ipv4|ipv6([.]conf([.][^.]+)?)?)$"
 _VLAN_KEY = f"net[.][a-z0-9]+[.](conf|neigh)[.]{_NAME}(/{_NAME})+[.]{_NAME}!{SECRET_SYSCTL_PATTERN}"
 _READ_VALUE = "sysctl -n <key>"
+_ENTER_MOUNT = "nsenter --net=<netns>"
 _LINE = "<key> = <value>"
 
 
@@ -462,12 +489,26 @@ def _declare_commands(key_type: str, file_name: str = "<key>") -> tuple[Command,
     )
 
 
+def _declare_pinned_commands(key_type: str) -> tuple[Command, ...]:
+    """The commands for a namespace without a process. The gate needs an `anywhere` rule for them too."""
+    declare = partial(Command, target="<key>", types={**_PLACEHOLDER_PATTERNS, "key": key_type, "netns": NETNS_FILE})
+    read_value = f"{_ENTER_MOUNT} {_READ_VALUE}"
+    return (
+        declare("read", read_value),
+        declare("change", f"{_ENTER_MOUNT} sysctl -w <key>=<value>", values="<value>", proof=(read_value, "<value>")),
+        declare("undo", f"{_ENTER_MOUNT} {write_script_call(CLEAR_VALUE, '<key>')}", proof=(read_value, "")),
+    )
+
+
 # fs.file-max and VLANs have commands of their own, because a wider type would change the IDs that installed gates know.
 COMMANDS = (
     Command("read", shlex.join(IN_HOST_NETNS.argv)),
     *_declare_commands(_NET_KEY),
     *_declare_commands("fs[.]file-max"),
     *_declare_commands(_VLAN_KEY, file_name="<file>"),
+    Command("read", f"{_ENTER_MOUNT} readlink /proc/self/ns/net", types={"netns": NETNS_FILE}),
+    *_declare_pinned_commands(_NET_KEY),
+    *_declare_pinned_commands(_VLAN_KEY),
 )
 ACTION = Action(
     name="sysctl.set",

@@ -11,6 +11,8 @@ from bot.core.change.change import Argv
 NUMBER = "0|[1-9][0-9]*"
 NAME = "[A-Za-z0-9_][A-Za-z0-9_.@-]*"
 ADDRESS = "[0-9]+[.][0-9.]+|[0-9a-fA-F]*:[0-9a-fA-F:.]*"
+NETNS_FILE = "(/var)?/run/(docker/)?netns/[A-Za-z0-9_][A-Za-z0-9_.:@+-]*"
+"""The mount of a network namespace. Only root can write these directories."""
 SECRET_SYSCTL_PATTERN = "secret|_key$"  # noqa: S105 - not a secret
 """Matches the sysctls that hold secrets."""
 UNCHANGED = "="
@@ -78,6 +80,16 @@ class Command:
         if argv_match:
             return [(value or "").replace("\0", ";") for value in argv_match.groupdict().values()]
         return None
+
+
+def strip_nsenter(argv: Argv) -> Argv:
+    """The command without a prefix that enters a network namespace, through a process or through its mount."""
+    match argv:
+        case ("nsenter", "-t", _, "-n", *command):
+            return tuple(command)
+        case ("nsenter", option, *command) if option.startswith("--net="):
+            return tuple(command)
+    return argv
 
 
 def write_script_call(script: str, arguments: str = "") -> str:

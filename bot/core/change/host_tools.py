@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from bot.core.change.change import Argv, Plan
+from bot.core.change.command import strip_nsenter
 from bot.core.change.config_test import TEST_CONFIG_COMMAND
 from bot.core.change.ipvs_use import IPVS_CHECK_COMMAND, IPVS_UNUSED_COMMAND
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND
@@ -65,8 +66,8 @@ def _find_tools(argv: Argv) -> Iterator[str]:
         return
     yield argv[0]
     match argv:
-        case ("nsenter", "-t", _, "-n", command, *arguments):
-            yield from _find_tools((command, *arguments))
+        case ("nsenter", *_) if (command := strip_nsenter(argv)) and command != argv:
+            yield from _find_tools(command)
         case ("sh", "-c", script, *_):
             # Only known tools count: any other word here may be a builtin, a function or a `case` pattern.
             called_commands = _COMMAND.findall(_QUOTED_STRING.sub("''", script))

@@ -5,13 +5,13 @@ import shlex
 from collections.abc import Sequence
 
 from bot.core.change.change import Argv, Plan
+from bot.core.change.command import strip_nsenter
 from bot.core.text import sanitize_text
 from bot.core.url_credentials import hide_credentials
 
 MAX_SCRIPT_LENGTH = 90
 """The length of a script that takes three lines on a phone."""
 MAX_LINE_LENGTH = 4_000
-_NSENTER_WORDS = len(("nsenter", "-t", "PID", "-n"))
 
 
 def format_command(argv: Sequence[str]) -> str:
@@ -23,7 +23,7 @@ def format_command(argv: Sequence[str]) -> str:
 
 def is_script(argv: Argv) -> bool:
     """Whether a command is inline shell code, or names shell code that netdiag sends to the host."""
-    words = argv[_NSENTER_WORDS:] if argv[:2] == ("nsenter", "-t") else argv
+    words = strip_nsenter(argv)
     return words[:2] == ("sh", "-c") or "".join(words[:1]).startswith("netdiag-")
 
 

@@ -310,7 +310,8 @@ function add_record(record,   word_count, word, kind, is_check, field_count, sha
   pid = require_type(word[3], scope == "anywhere" ? NUMBER : "0", "pid")
   split("", ARGUMENT)
   GUARD = ""
-  TARGET_PID = pid
+  # A command that enters a namespace through its mount has no pid, but is not on the host either.
+  TARGET_PID = template ~ /^nsenter[|]/ ? "mount" : pid
   for (k = 11; k <= field_count; k++) {
     equals_at = index(shape[k], "=")
     name = substr(shape[k], 1, equals_at - 1)

@@ -98,6 +98,8 @@ class NetnsFacts(PartialFacts):
     """The engine of each running container that no orchestrator manages, by display name."""
     named: dict[str, str] = Field(default_factory=dict)
     """Ids of the namespaces that are mounted in /run/netns (`ip netns`) or /run/docker/netns, by file name."""
+    files: dict[str, str] = Field(default_factory=dict)
+    """The path of that mount, by namespace id."""
 
 
 SCRIPT = require_tools("grep", "ls") + read_script(__name__, "identify.sh", STAT_LINES=STAT_LINES)
@@ -107,7 +109,7 @@ _POD_DIRECTORY = re.compile(r"([a-z0-9-]{1,63})_([a-z0-9.-]{1,253})_([0-9a-f-]{3
 _MOUNTINFO_PREFIX = "/proc/self/mountinfo:"
 _SELF_PREFIXES = ("/proc/self/status:", _MOUNTINFO_PREFIX)
 _NSFS = re.compile(r"\d+ \d+ \S+ net:\[(\d{1,20})\] ")
-_NAMED_MOUNT = re.compile(_NSFS.pattern + r"(?:/var)?/run/(?:docker/)?netns/([\w.:@+-]+) ", re.ASCII)
+_NAMED_MOUNT = re.compile(_NSFS.pattern + r"((?:/var)?/run/(?:docker/)?netns/([\w.:@+-]+)) ", re.ASCII)
 _MOUNT_OVER_PID = re.compile(r"\d+ \d+ \S+ \S+ /proc/(\d{1,10}) ")
 _HIDEPID = re.compile(r"\d+ \d+ \S+ \S+ /proc .*[ ,]hidepid=(\w{1,20})")
 _CAP_SYS_PTRACE = 1 << 19
@@ -134,6 +136,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
     unseen += hidden_process_reasons
     own_mounts = [row.removeprefix(_MOUNTINFO_PREFIX) for row in self_rows]
     mounted_netns = {mount[1] for row in own_mounts if (mount := _NSFS.match(row))}
+    named_mounts = [mount.groups() for row in own_mounts if (mount := _NAMED_MOUNT.match(row))]
     stats, cgroups, mounts = _parse_process_files(row for row in rows if not row.startswith(_SELF_PREFIXES))
     unreadable_pids_text, _, hidden_pids_text = unread_line.removeprefix("unread").partition(" hidden ")
     unreadable_pids = [
@@ -203,7 +206,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
         pod_containers={container: list(names) for container, names in names_by_container_id.items()},
         container_labels=container_labels,
         container_engines={container.label: container.engine for container in standalone_containers},
-        named={mount[2]: mount[1] for row in own_mounts if (mount := _NAMED_MOUNT.match(row))},
+        named={name: netns for netns, _, name in named_mounts},
+        files={netns: file for netns, file, _ in named_mounts},
         unseen=unseen,
     )
 

@@ -40,3 +40,4 @@ facts:
   namespaces.4026532600.host: false
   pinned: ["4026532900"]
   named: {blue: "4026532900", cni-1: "4026532414"}
+  files: {"4026532900": /run/netns/blue, "4026532414": /run/netns/cni-1}
