@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from functools import partial
 from ipaddress import ip_network
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
-from pydantic import AfterValidator, Field, ValidationError
+from pydantic import AfterValidator, Field, ValidationError, model_validator
 
 from bot.actions._common import NamespaceParams
 from bot.actions._net_config import WATCH_TRAFFIC, ConfigStep, Name, NamespaceConfig, SshSession, find_namespace_config
@@ -91,6 +91,13 @@ class Route(RouteKey):
     """The origin to record, such as "static"."""
     scope: Literal["", "link", "host"] = ""
     """The scope, if the kernel should not choose it."""
+
+    @model_validator(mode="before")
+    @classmethod
+    def _choose_default_route(cls, values: Any) -> Any:
+        """`ip -6 route` also calls its default route "default", so the gateway decides the family."""
+        is_ipv6_default = isinstance(values, dict) and values.get("to") == "default" and ":" in str(values.get("via"))
+        return {**values, "to": "::/0"} if is_ipv6_default else values
 
     def list_arguments(self, *names: str) -> list[str]:
         arguments = []

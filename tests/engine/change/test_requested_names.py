@@ -163,3 +163,17 @@ def test_a_server_that_is_ambiguous_or_missing_is_explained(service: str, server
     with pytest.raises(NotProposed) as refusal:
         complete("ipvs.prune", service=service, real_server=server)
     assert reason in str(refusal.value)
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [
+        (("default", "10.0.0.1"), ("0.0.0.0/0", "10.0.0.1")),
+        (("default", "[FD00::1]"), ("::/0", "fd00::1")),
+        (("FD01:0:0::5/128", "FD00:0::1"), ("fd01::5", "fd00::1")),
+    ],
+)
+def test_a_route_is_spelled_as_ip_prints_it(typed: tuple[str, str], expected: tuple[str, str]) -> None:
+    destination, gateway = typed
+    params = complete("route.add", to=destination, via=gateway, dev="eth0")
+    assert (params["to"], params["via"]) == expected
