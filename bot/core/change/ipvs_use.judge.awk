@@ -21,6 +21,7 @@ function find_entry_age(   left) {
   return $4 in timeout ? timeout[$4] - left[1] * 60 - left[2] : 0
 }
 
+# Returns whether an entry in this state is a connection that was never established.
 function is_unfinished_handshake(state) {
   return state ~ /^(SYN_RECV|INIT1?|REJECTED)$/
 }

@@ -19,10 +19,12 @@ measure() {
   use=$1 count=$2 objection=$3 others=$5
 }
 
+# Fails if the measured server is in use.
 require_unused() {
   case " $IN_USE " in *" $use "*) stop "$server is in use now ($use: $count), so it was not removed" ;; esac
 }
 
+# Fails if the service needs the measured server. Otherwise saves the other servers' health.
 require_no_objection() {
   case $check:$objection in
     *:none | may-remove:hashed) ;;
@@ -33,7 +35,8 @@ require_no_objection() {
   echo "$others" >"$baseline_file"
 }
 
-# A server that can only be judged by its clients may need more time to get one.
+# Fails if another server was answering before the change, and none is now. A server that can only be judged by its
+# clients gets more time to receive one.
 require_service_works() {
   read -r others <"$baseline_file" || exit
   case $others in *=answering*) ;; *) return 0 ;; esac

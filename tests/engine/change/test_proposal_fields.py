@@ -7,6 +7,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from bot.core.change.change import FollowUp, LaterStep
+from bot.core.change.change_request import NotProposed
 from bot.core.change.kill_switch import KILL_SWITCH_KEY
 from bot.core.report.report import Offer, Risk
 from bot.engine.change import kill_switch, request
@@ -32,16 +33,20 @@ NAMESPACE_ROWS = [
 
 @pytest.mark.parametrize(
     ("typed", "found"),
-    [("host", "1"), ("init", "1"), ("shop/web-1", "2"), ("web-1", "2"), ("app", "2"), ("db", "3"), ("nginx", "nginx")],
+    [("host", "1"), ("init", "1"), ("shop/web-1", "2"), ("web-1", "2"), ("app", "2"), ("db", "3"), ("nginx", None)],
 )
-def test_a_namespace_is_found_by_an_unambiguous_name(typed: str, found: str) -> None:
+def test_a_namespace_is_found_by_an_unambiguous_name(typed: str, found: str | None) -> None:
     fields = ("id", "label", "pod", "container", "process")
     namespaces = {
         row[0]: Namespace.model_construct(host=row[0] == "1", **dict(zip(fields, row, strict=True)))
         for row in NAMESPACE_ROWS
     }
-    visit: Any = SimpleNamespace(facts=lambda _: NetnsFacts.model_construct(namespaces=namespaces))
-    assert request._find_namespace(typed, visit) == found
+    visit: Any = SimpleNamespace(host="node-3", facts=lambda _: NetnsFacts.model_construct(namespaces=namespaces))
+    if found:
+        assert request._find_namespace(typed, visit) == found
+    else:
+        with pytest.raises(NotProposed, match=r"several network namespaces: shop/web-1 .* db .* Name one"):
+            request._find_namespace(typed, visit)
 
 
 @pytest.mark.parametrize(
@@ -52,7 +57,7 @@ def test_a_request_matches_an_offer_for_its_target_whatever_the_value(
 ) -> None:
     action: Any = SimpleNamespace(guide=SimpleNamespace(value_params=frozenset({"value"})))
     offer = Offer(action="set", params={"key": "a", "value": 1})
-    monkeypatch.setattr(request, "_complete_parameters", lambda _action, params, _visit: params)
+    monkeypatch.setattr(request, "complete_parameters", lambda _action, params, _visit: params)
     assert request._is_same_change(action, offer, Offer(action="set", params=asked), None) == same
     assert request._may_match(offer, action, asked) == (asked["key"] == "a")
 
