@@ -175,7 +175,7 @@ def plan_route(key: RouteKey, new: Route | None, snapshot: Snapshot, *, must_exi
         forward = route.build_step("add" if new else "delete")
         rollback = route.build_step("delete" if new else "add")
     if forward.expected_output == rollback.expected_output:
-        return Refused(f"nothing to do: the route {key.key} is already {current_route_text}")
+        return Refused.as_unneeded(f"the route {key.key} is already {current_route_text}")
     read_command = ("sh", "-c", READ_ROUTE, "sh", f"-{key.family[-1]}", key.to, key.table, key.priority)
     return netns_config.plan(f"route {key.key}", read_command, forward, rollback)
 

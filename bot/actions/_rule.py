@@ -78,11 +78,11 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     rules_at_priority = netns_config.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
     noun = "IPv6 rule" if family == "6" else "rule"
     rule_label = f"{noun} {rule.priority}: {text}"
-    if (text in rules_at_priority) == add:
+    if add and text in rules_at_priority:
+        return Refused.as_unneeded(f"{rule_label} already exists")
+    if not add and text not in rules_at_priority:
         existing_note = f". Priority {rule.priority} has: {'; '.join(rules_at_priority)}" if rules_at_priority else ""
-        return Refused(
-            f"nothing to do: {rule_label} already exists" if add else f"there is no {rule_label}{existing_note}"
-        )
+        return Refused(f"there is no {rule_label}{existing_note}")
     # The kernel deletes the first rule that has all the given selectors, even if it has more.
     selector_words = set(words) - {"from", "all"}
     matching_rules = [line for line in rules_at_priority if selector_words <= set(line.split())]

@@ -25,7 +25,7 @@ def plan(params: RealServerParams, snapshot: Snapshot) -> Plan | Refused:
         return editor
     server = editor.server
     if server.weight == 0:
-        return Refused(f"nothing to do: {server.address} is already drained (weight 0) in {server.service}")
+        return Refused.as_unneeded(f"{server.address} is already drained (weight 0) in {server.service}")
     if reason := explain_objection(editor, is_removal=False):
         return Refused(reason)
     return plan_drain(

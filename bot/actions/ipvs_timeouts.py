@@ -108,13 +108,14 @@ def plan(params: IpvsTimeouts, snapshot: Snapshot, *, sets_all: bool = False) ->
             bool(too_short_names),
             f"too short: {_describe_minimum(too_short_names)}; with less, connections end while they are in use",
         ),
-        (
-            new == old,
-            f"nothing to do: the IPVS timeouts {describe_namespace(namespace.label)} are already {_join_values(old)}",
-        ),
     )
     refusal = next((reason for applies, reason in refusal_conditions if applies), "")
-    return Refused(refusal) if refusal else _build_plan(namespace, table, new, sets_all=sets_all)
+    if refusal:
+        return Refused(refusal)
+    if new == old:
+        location = describe_namespace(namespace.label)
+        return Refused.as_unneeded(f"the IPVS timeouts {location} are already {_join_values(old)}")
+    return _build_plan(namespace, table, new, sets_all=sets_all)
 
 
 def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...], *, sets_all: bool) -> Plan:

@@ -79,7 +79,7 @@ def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
             f"{attribute} of {dev} is fixed by its driver" if offload_name else f"{dev} is not a bridge port"
         )
     if old == new:
-        return Refused(f"nothing to do: {attribute} of {dev} is already {new}")
+        return Refused.as_unneeded(f"{attribute} of {dev} is already {new}")
     if refusal := _check_value(attribute, old, new) or _check_safety(netns_config, params):
         return refusal
     if offload_name:

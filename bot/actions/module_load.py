@@ -69,9 +69,8 @@ UNLOAD_UNUSED = {
 }
 """sh: unloads a module whose removal would also delete its interfaces, possibly the one that netdiag uses."""
 
+_AVAILABLE_STATES = {"loaded": "already loaded", "builtin": "built into the kernel"}
 _REFUSAL_BY_STATE = {
-    "loaded": "nothing to do: {module} is already loaded",
-    "builtin": "nothing to do: {module} is built into the kernel",
     "missing": "{module} is not installed for the running kernel: install its package, or reboot after a kernel update",
     "disabled": "this host cannot load modules: it is a container, or its kernel has module loading disabled",
     "blocked": "an install rule in /etc/modprobe.d blocks {module}",
@@ -96,6 +95,8 @@ def plan(params: ModuleLoad, snapshot: Snapshot) -> Plan | Refused:
     modules = snapshot.facts("kernel_modules")
     if isinstance(modules, KernelModulesFacts):
         state = modules.states[params.module]
+        if state in _AVAILABLE_STATES:
+            return Refused.as_unneeded(f"{params.module} is {_AVAILABLE_STATES[state]}")
         if state in _REFUSAL_BY_STATE:
             return Refused(_REFUSAL_BY_STATE[state].format(module=params.module))
     effect = EFFECTS[params.module]

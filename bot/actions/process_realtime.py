@@ -55,6 +55,9 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         return Refused(
             f"process {params.pid} does not run as root (uid {vrrp_instance.uid}): any user can name it keepalived"
         )
+    if vrrp_instance.policy in ("rr", "fifo"):
+        scheduling = f"{vrrp_instance.policy}, priority {vrrp_instance.realtime_priority}"
+        return Refused.as_unneeded(f"keepalived[{vrrp_instance.pid}] is already real-time ({scheduling})")
     if reason := _reason_to_refuse(vrrp_instance):
         return Refused(reason)
     pid = str(vrrp_instance.pid)
@@ -100,8 +103,6 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
 
 def _reason_to_refuse(router: VrrpInstance) -> str | None:
     name = f"keepalived[{router.pid}]"
-    if router.policy in ("rr", "fifo"):
-        return f"nothing to do: {name} is already real-time ({router.policy}, priority {router.realtime_priority})"
     if router.policy == "deadline":
         return f"{name} uses SCHED_DEADLINE, which already has priority over real time"
     if router.realtime_denied:

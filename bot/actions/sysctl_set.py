@@ -164,11 +164,9 @@ def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
         return sockstat_result
     sockstat = None if isinstance(sockstat_result, Refused) else sockstat_result
     old = collapse_blanks(old)
-    problem = (
-        _explain_ineffective_change(params, namespace, (old, value), snapshot)
-        or explain_forbidden_change(params.key, old, value)
-        or explain_unsafe_value(params.key, old, value, sockstat)
-    )
+    if refusal := _refuse_ineffective_change(params, namespace, (old, value), snapshot):
+        return refusal
+    problem = explain_forbidden_change(params.key, old, value) or explain_unsafe_value(params.key, old, value, sockstat)
     if problem:
         return Refused(problem)
     return _build_plan(params, namespace, (old, value), sockstat, snapshot)
@@ -198,17 +196,17 @@ def _check_syntax(key: str, value: str) -> str | None:
     return None
 
 
-def _explain_ineffective_change(
+def _refuse_ineffective_change(
     params: SysctlSet, namespace: Namespace, old_and_new: tuple[str, str], snapshot: Snapshot
-) -> str | None:
+) -> Refused | None:
     old, value = old_and_new
     if old == value and (not params.persist or (namespace.host and is_set_at_boot(params.key, value, snapshot))):
         boot_note = ", and is set at boot" if params.persist else ""
-        reason = f"nothing to do: {params.key} is already {value} {describe_namespace(namespace.label)}{boot_note}"
+        state = f"{params.key} is already {value} {describe_namespace(namespace.label)}{boot_note}"
         other_values = describe_other_values(snapshot, params.key, old, value) if namespace.host else ""
-        return f"{reason}, but {other_values}" if other_values else reason
+        return Refused.as_unneeded(f"{state}, but {other_values}" if other_values else state)
     if params.persist and not namespace.host:
-        return (
+        return Refused(
             f"{params.key} cannot be made persistent in {namespace.label}: its values are lost with the namespace; "
             "set it where the namespace is created (a pod's securityContext.sysctls, a container's --sysctl, a unit)"
         )

@@ -290,7 +290,7 @@ class ChangeHarness:
     def _actions(self) -> Mapping[str, Action[Any]]:
         def set_value(params: ToValue, visit_result: Snapshot) -> Plan | Refused:
             if self.host.current_value == params.value:
-                return Refused(f"nothing to do: it is {params.value} already")
+                return Refused.as_unneeded(f"it is {params.value} already")
             return self.host.plan(
                 params.value, precondition=(self.host.make_check(self.host.current_value),), rests=self.cooldown_seconds
             )

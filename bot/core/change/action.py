@@ -25,21 +25,24 @@ class Params(BaseModel):
 
 
 P = TypeVar("P", bound=Params)
-NOTHING_TO_DO = "nothing to do"
 
 
 @dataclass(frozen=True, slots=True)
 class Refused:
-    """Why the action was not planned: nothing to do, target not found on this host, unsafe value, or no evidence.
-
-    If the host already has the requested state, begin the reason with "nothing to do": a rollout then skips the host.
-    """
+    """Why the action was not planned: nothing to do, target not found on this host, unsafe value, or no evidence."""
 
     reason: str
     final: bool = False
     """Whether no earlier step of the same fix can lift the refusal. A fix that needs this step is then not proposed."""
     unread: bool = False
     """Whether evidence is missing, so that another reading of the host may lift the refusal."""
+    unneeded: bool = False
+    """Whether the host already has the requested state. A rollout then skips the host."""
+
+    @classmethod
+    def as_unneeded(cls, state: str) -> "Refused":
+        """`state` says what the host already has: "mtu of eth0 is already 1500"."""
+        return cls(f"nothing to do: {state}", unneeded=True)
 
 
 @dataclass(frozen=True, slots=True)

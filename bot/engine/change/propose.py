@@ -70,6 +70,10 @@ class ProposalRequest:
     reason: str = ""
 
 
+class UnneededProposal(Proposal):
+    """A proposal that was refused only because the host already has the requested state."""
+
+
 async def propose_change(context: ChangeContext, request: ProposalRequest) -> Proposal:
     """Plan the offer and store it as PENDING, or return the open proposal. On failure, `refused` says why."""
     draft = await draft_change(context, request)
@@ -97,7 +101,8 @@ async def draft_change(context: ChangeContext, request: ProposalRequest) -> Chan
 
 async def _draft_from_plan(context: ChangeContext, request: ProposalRequest, plan: Plan | Refused) -> Change | Proposal:
     if isinstance(plan, Refused):
-        return refused_proposal(request, plan.reason)
+        refusal = refused_proposal(request, plan.reason)
+        return UnneededProposal.model_construct(**dict(refusal)) if plan.unneeded else refusal
     if reason := _explain_read_only(context, request.host):
         return refused_proposal(request, reason, plan)
     try:

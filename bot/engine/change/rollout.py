@@ -9,7 +9,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 
-from bot.core.change.action import NOTHING_TO_DO
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect, required_approval, stop_rollout
 from bot.core.change.change import Change, OtherHost, Plan
 from bot.core.change.change_request import NotProposed
@@ -24,6 +23,7 @@ from bot.engine.change.covered import continue_each, start_covered_change
 from bot.engine.change.propose import (
     NO_FINDING,
     ProposalRequest,
+    UnneededProposal,
     check_programs,
     draft_change,
     submit_draft,
@@ -55,7 +55,7 @@ async def _draft_rollout(
 ) -> tuple[Change, ProposalRequest]:
     """Store the drafts of the later hosts, and return the canary's with its request."""
     results = [(request, await draft_change(context, request)) for request in requests]
-    refusals = {request.host.name: draft.refused or "" for request, draft in results if isinstance(draft, Proposal)}
+    refusals = {request.host.name: draft for request, draft in results if isinstance(draft, Proposal)}
     _check_refusals(refusals, [request.host.name for request in requests])
     requests = [request for request in requests if request.host.name not in refusals]
     canary, *other_drafts = [draft for _, draft in results if isinstance(draft, Change)]
@@ -93,13 +93,14 @@ async def _draft_rollout(
     return canary, requests[0]
 
 
-def _check_refusals(refusals: Mapping[str, str], hosts: Sequence[str]) -> None:
+def _check_refusals(refusals: Mapping[str, Proposal], hosts: Sequence[str]) -> None:
     """Raise NotProposed unless the refusals are all of hosts that need no change, and another host does."""
-    failures = {host: reason for host, reason in refusals.items() if not reason.startswith(NOTHING_TO_DO)}
+    failures = {host: refusal for host, refusal in refusals.items() if not isinstance(refusal, UnneededProposal)}
     remaining_hosts = ",".join(host for host in hosts if host not in refusals)
     if remaining_hosts and not failures:
         return
-    details = format_first_reasons([f"{host}: {reason}" for host, reason in (failures or refusals).items()], 5)
+    reasons = [f"{host}: {refusal.refused}" for host, refusal in (failures or refusals).items()]
+    details = format_first_reasons(reasons, 5)
     if remaining_hosts:
         raise NotProposed(f"{details}. Request it for the other hosts: {remaining_hosts}")
     raise NotProposed(f"{details}. No other host needs this change" if failures else details)
