@@ -6,6 +6,7 @@ from contextlib import closing
 
 import pytest
 
+from bot.adapters.slack import command_table
 from bot.adapters.slack.views.forms import change_request as change_form
 from bot.engine.diagnosis.observe import Observer
 from tests.adapters.slack.whole_bot import run_whole_bot
@@ -54,6 +55,28 @@ async def test_no_typed_secret_is_stored_posted_or_logged(tmp_path, capfd):
     assert "code=***" in stored, "the reasons were stored"
     assert [name for name, text in {"store": stored, "Slack": replies}.items() if CANARY in text] == []
     assert CANARY not in "".join(capfd.readouterr())
+
+
+async def test_no_command_repeats_a_secret_argument_or_the_query_of_a_check(tmp_path, capfd):
+    commands = [
+        command
+        for spec in command_table.COMMANDS
+        if spec.example
+        for command in (spec.example, f"{spec.name} {URLS[0]}", f"{spec.example} {URLS[1]}")
+    ]
+    assert {"hosts", "show web-1 routes"} < set(commands)
+    expect = {"http": {"shop": {"url": f"http://127.0.0.1:8080/health?probe={CANARY}"}}}
+    async with run_whole_bot(tmp_path, expect) as slack:
+
+        def list_answers():
+            return [*list_replies(slack, "alice"), *slack.views("alice")]
+
+        for command in commands:
+            earlier_answers = repr(list_answers())
+            await slack.command("alice", "#netops", f"/netdiag {command}")
+            await slack.wait_until(lambda earlier=earlier_answers: repr(list_answers()) != earlier, 60)
+            assert CANARY not in repr(list_answers()), command
+    assert CANARY not in repr(list_answers()) + dump_store(tmp_path) + "".join(capfd.readouterr())
 
 
 def read_form(slack, user):

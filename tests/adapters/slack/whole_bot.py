@@ -17,12 +17,12 @@ from tests.fakes.notifications import message_text
 
 @asynccontextmanager
 async def serve_recordings(
-    home: Path, recording_by_host: Mapping[str, str], approvers: Sequence[str]
+    home: Path, recording_by_host: Mapping[str, str], approvers: Sequence[str], expect: Mapping | None = None
 ) -> AsyncIterator[tuple[App, LocalSlack]]:
     inventory = shutil.copytree(RECORDINGS, home / "inventory/recordings").parent
     replay = {"address": "recorded", "transport": "replay"}
     hosts = {name: replay | {"recording": f"recordings/{file}.yaml"} for name, file in recording_by_host.items()}
-    write_yaml(inventory / "hosts.yaml", {"hosts": hosts})
+    write_yaml(inventory / "hosts.yaml", {"hosts": hosts, "expect": expect or {}})
     stop = asyncio.Event()
     ready = asyncio.Event()
     async with await LocalSlack.start(rates=False) as local_slack:
@@ -46,12 +46,12 @@ async def serve_recordings(
 
 
 @asynccontextmanager
-async def run_whole_bot(home: Path) -> AsyncIterator[LocalSlack]:
+async def run_whole_bot(home: Path, expect: Mapping | None = None) -> AsyncIterator[LocalSlack]:
     """Dave is a guest, Carol is a member who is not in the policy, and Alice and Bob are approvers."""
     (home / "inventory").mkdir()
     sweeps = {"nightly": {"every": "24h", "target": "all", "owner": "bob"}}
     write_yaml(home / "inventory/sweeps.yaml", {"sweeps": sweeps})
-    async with serve_recordings(home, {"web-1": "node-1", "lb-1": "node-1"}, ("alice", "bob")) as (_, slack):
+    async with serve_recordings(home, {"web-1": "node-1", "lb-1": "node-1"}, ("alice", "bob"), expect) as (_, slack):
         yield slack
 
 
