@@ -442,7 +442,7 @@ def netdiag(installation: Path, monkeypatch: pytest.MonkeyPatch, restored_logs: 
     return lambda words: CliRunner().invoke(cli, words.split(" "))
 
 
-@pytest.mark.exhaustive(quick=2)
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize(("words", "names", "other"), COMMANDS, ids=[words for words, _, _ in COMMANDS])
 def test_a_command_shows_every_name_as_text(
     netdiag: Callable[[str], Any], words: str, names: Sequence[str], other: str
@@ -479,6 +479,7 @@ def test_errors_and_files_are_printed_without_terminal_control_sequences(
 # --- other outputs ----------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.exhaustive
 def test_slack_gets_every_name_as_text(netdiag: Callable[[str], Any]) -> None:
     report = Report.model_validate_json(netdiag("run all socket-fds --format json").stdout)
     evidence = [message for host in report.hosts for message in host_messages(host, report)]

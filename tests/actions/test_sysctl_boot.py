@@ -214,7 +214,7 @@ def test_the_current_value_can_be_made_persistent_once(tmp_path: Path) -> None:
     assert isinstance(planned, Plan)
     assert planned.title == "persist somaxconn 4096"
     refused = plan_sysctl_set(tmp_path, {NETDIAG_DROP_IN: f"{KEY} = 4096\n"}, value="4096", persist=True)
-    assert refused == Refused(f"nothing to do: {KEY} is already 4096 on the host, and is set at boot")
+    assert refused == Refused.as_unneeded(f"{KEY} is already 4096 on the host, and is set at boot")
 
 
 def test_probe_omits_secret_sysctls(tmp_path: Path) -> None:

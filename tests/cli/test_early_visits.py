@@ -43,6 +43,7 @@ def events(netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str
     return recorded_events
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("playbooks", [(), ("listen-queue",)])
 def test_the_only_visit_starts_before_the_store_opens(netdiag, events: list[str], playbooks: tuple[str, ...]) -> None:
     assert netdiag("run", "web", *playbooks).exit_code == 0

@@ -20,6 +20,8 @@ from bot.engine.ports.store import VisitResults
 from tests.adapters.store.databases import fill_once
 from tests.cli.conftest import Netdiag
 
+pytestmark = pytest.mark.integration
+
 SHIPPED_PLAYBOOKS = Path(__file__).resolve().parents[2] / "playbooks"
 HOSTS = "hosts:\n" + "".join(
     f"  web-{number}: {{address: 192.0.2.{number}, labels: {{role: web}}}}\n" for number in range(1, 5)

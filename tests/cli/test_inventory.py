@@ -21,6 +21,7 @@ def bare_netdiag(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, netdiag: Netdi
     return netdiag
 
 
+@pytest.mark.integration
 def test_localhost_is_diagnosed_without_any_file(bare_netdiag: Netdiag) -> None:
     result = bare_netdiag("run", "localhost", "clock", "--window", "0.2", "--format", "json")
     (host,) = json.loads(result.stdout)["hosts"]
@@ -89,6 +90,7 @@ findings:
 """
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(
     ("expect", "status", "expected"),
     [

@@ -14,6 +14,8 @@ from bot.core.report.request import RunRequest
 from netdiag_demo.fleet.replay import RECORDINGS
 from tests.cli.conftest import Netdiag
 
+pytestmark = pytest.mark.integration(quick=1)
+
 MESSAGE = "connect ... refused (10.0.0.2:80)"
 PROBE_LINES = (
     f"quoted-line /var/log/a.log {MESSAGE}\tconnect to 10.0.0.2:80 refused, key=s3cret",

@@ -10,6 +10,8 @@ from bot.engine.ports.store import StoreUnavailable
 from netdiag_demo.fleet.inventory_files import write_yaml
 from netdiag_demo.fleet.replay import RECORDINGS
 
+pytestmark = pytest.mark.integration(quick=1)
+
 
 @pytest.mark.parametrize(
     "command", ["diagnose web-1 conntrack", "path web-1 web-1:80", "pods web-1", "show web-1 routes", "sockets web-1"]

@@ -40,6 +40,7 @@ def diagnose_cases(playbook: str) -> Sequence[tuple[str, HostReport]]:
     ]
 
 
+@pytest.mark.exhaustive(quick=2)
 @pytest.mark.parametrize("playbook", [name for name, spec in SPECS.items() if spec.findings])
 def test_finding_text_is_well_formed_in_every_case(playbook: str) -> None:
     hosts = diagnose_cases(playbook)

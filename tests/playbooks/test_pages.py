@@ -13,6 +13,8 @@ from bot.core.playbook.lint_conditionals import list_templates
 from bot.core.playbook.template import split_template
 from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES, SPECS, build_pages
 
+pytestmark = pytest.mark.exhaustive
+
 
 @pytest.fixture(scope="module")
 def pages() -> Mapping[str, str]:
@@ -20,7 +22,6 @@ def pages() -> Mapping[str, str]:
     return build_pages()
 
 
-@pytest.mark.exhaustive(quick=2)
 @pytest.mark.parametrize("playbook", SPECS)
 def test_finding_page_has_its_title_example_and_cross_links(pages: Mapping[str, str], playbook: str) -> None:
     for finding in SPECS[playbook].findings:

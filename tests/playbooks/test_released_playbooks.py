@@ -28,6 +28,7 @@ def load_old_playbooks():
     return load_playbooks(PACK, PROBES, ACTIONS)
 
 
+@pytest.mark.exhaustive(quick=5)
 @pytest.mark.parametrize("case", RESULTS)
 def test_an_old_playbook_reports_the_same_finding_with_the_same_texts(case):
     file = DIRECTORY / "cases" / f"{case}.yaml"

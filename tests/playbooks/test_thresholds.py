@@ -152,6 +152,7 @@ def test_the_result_changes_at_each_threshold(finding: str) -> None:
     assert list(find_failures(*load_check(finding))) == []
 
 
+@pytest.mark.exhaustive(quick=2)
 @pytest.mark.parametrize("playbook", SPECS)
 def test_moving_any_threshold_fails_a_pair(playbook: str) -> None:
     untested_thresholds = [

@@ -59,6 +59,7 @@ def test_every_standalone_program_has_a_case() -> None:
     assert [case["program"] for case in CASES if "<N>" not in str(case)] == []
 
 
+@pytest.mark.exhaustive
 def test_every_awk_file_is_part_of_a_tested_program() -> None:
     tested_source = "".join([AWK_LIBRARY, *standalone_programs(), *(gather.awk for gather in GATHERS.values())])
     bodies = {path: read_script("bot", str(path.relative_to(BOT))) for path in BOT.rglob("*.awk")}

@@ -27,7 +27,7 @@ def _parse(readings: Mapping[str, tuple[Reading, ...]]) -> Mapping[str, Any]:
     return {name: outcome if isinstance(outcome, Unknown) else outcome[-1] for name, outcome in outcomes.items()}
 
 
-@pytest.mark.exhaustive(quick=5)
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("file", RECORDINGS, ids=lambda file: f"{file.parents[1].name}-{file.stem}")
 def test_a_missing_file_is_not_an_empty_list(file: Path) -> None:
     """The probe then has no facts, reports what it could not read, or shows the gap in another fact."""

@@ -28,7 +28,7 @@ from tests.status.consistency import wait_until_consistent
 from tests.status.team import APPROVAL_TTL_SECONDS, HOSTS, IMPACT, RECOVERY_TEXT, TOKEN, Team, message_text, open_team
 from tests.support.slack_bot import actions
 
-pytestmark = pytest.mark.integration(quick=1)
+pytestmark = pytest.mark.integration
 
 ALERTMANAGER = shutil.which("prometheus-alertmanager")
 

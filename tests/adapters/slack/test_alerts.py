@@ -3,6 +3,8 @@
 from dataclasses import dataclass, field
 from typing import Any
 
+import pytest
+
 from bot.adapters.slack.outbound.api import PostedMessage
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.sweep_messages import SlackSweepMessages
@@ -18,6 +20,8 @@ from tests.fakes.changes import Killed
 from tests.fakes.notifications import message_text
 from tests.fakes.store import MemoryStore
 from tests.support.slack_bot import Bot, actions
+
+pytestmark = pytest.mark.integration(quick=1)
 
 EVENTS = [AuditEvent("ChangeProposed", "alert:net", "2030-05-13T09:00:00Z")]
 IMPACT_HEADLINE = "node-3: nginx is dropping about 40 connections/s."

@@ -3,6 +3,8 @@
 import csv
 import json
 
+import pytest
+
 from bot.adapters.slack.inbound.change_commands import MAX_LINES
 from bot.adapters.slack.inbound.inbox import RUNS_PER_MINUTE
 from bot.adapters.slack.views.change_lists import ROLL_BACK
@@ -12,6 +14,8 @@ from netdiag_demo.slack import StoredMessage
 from tests.adapters.slack.fake_slack import DONE, host
 from tests.fakes.notifications import message_text
 from tests.support.slack_bot import Bot, actions, blocks_json, request_diagnosis
+
+pytestmark = pytest.mark.integration(quick=1)
 
 ALICE = "slack:T0LOCAL:U0ALICE"
 

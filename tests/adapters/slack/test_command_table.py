@@ -93,7 +93,7 @@ async def slack(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Local
         yield local_slack
 
 
-@pytest.mark.integration(quick=1)
+@pytest.mark.integration
 @pytest.mark.asyncio(loop_scope="module")
 @pytest.mark.parametrize("spec", NAMED_COMMANDS, ids=lambda spec: spec.name)
 async def test_a_command_admits_exactly_the_users_of_its_access_level(slack: LocalSlack, spec: CommandSpec) -> None:

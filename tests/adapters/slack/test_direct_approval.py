@@ -16,6 +16,8 @@ from tests.fakes.notifications import message_text
 from tests.fakes.store import MemoryStore
 from tests.support.slack_bot import APPLIED_ACTIONS, MANIFEST, Bot, actions, request_diagnosis
 
+pytestmark = pytest.mark.integration(quick=1)
+
 CHANGE_ID = "c10aaaa"
 
 

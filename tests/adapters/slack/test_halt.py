@@ -9,6 +9,8 @@ from tests import phrases
 from tests.adapters.slack.digests import message_text
 from tests.support.slack_bot import Bot, actions, make_bot, request_diagnosis, send_command
 
+pytestmark = pytest.mark.integration(quick=1)
+
 
 async def test_halt_needs_one_approver_and_resume_needs_two(bot: Bot) -> None:
     assert f"{phrases.HALT_CONFIRMED}." in await send_command(bot, "alice", "halt it's *bad* <!channel>")

@@ -3,6 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+import pytest
+
 from bot.adapters.slack.receipts import RunThread
 from bot.blockkit import find_violations
 from bot.core.change.approval import record_repeated_request
@@ -25,6 +27,8 @@ from tests.support.slack_bot import (
     deny_with_reason,
     request_diagnosis,
 )
+
+pytestmark = pytest.mark.integration
 
 
 async def wait_for_dms(bot: Bot, person: str, *texts: str) -> None:

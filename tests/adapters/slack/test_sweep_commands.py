@@ -24,6 +24,8 @@ from tests.fakes.changes import INVENTORY, ChangeHarness
 from tests.fakes.fleet import FakeFleet
 from tests.support.slack_bot import CATALOG, MANIFEST, actions, make_fast_queue
 
+pytestmark = pytest.mark.integration(quick=1)
+
 SWEEP: Sweep = replace(fakes.SWEEP, channel="C0NETOPS", title="Fleet")
 
 

@@ -66,6 +66,7 @@ async def test_restored_backup_has_the_complete_log_and_history(tmp_path: Path) 
     await store.close()
 
 
+@pytest.mark.exhaustive
 async def test_backup_taken_during_writes_is_consistent(tmp_path: Path) -> None:
     await copy_populated_store(tmp_path / "state")
     store = await Store.open(tmp_path / "state", FakeClock())

@@ -29,7 +29,7 @@ from tests.fakes.approval import ALICE, BOB, CAROL, build_change, make_pending_r
 from tests.fakes.clock import FakeClock
 from tests.fakes.permissions import make_world_readable
 
-pytestmark = pytest.mark.integration(quick=1)
+pytestmark = pytest.mark.integration
 
 PEOPLE = (make_slack_account(ALICE), make_slack_account(BOB), make_slack_account(CAROL))
 

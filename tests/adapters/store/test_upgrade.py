@@ -295,6 +295,7 @@ def _stringify_options(options: Any) -> list[tuple[str, str]]:
     return sorted((name, str(value)) for name, value in options.items())
 
 
+@pytest.mark.exhaustive(quick=1)
 @pytest.mark.parametrize("schema", OLD_SCHEMAS)
 async def test_upgraded_schema_matches_a_new_store_and_the_table_definitions(tmp_path: Path, schema: int) -> None:
     (tmp_path / "new").mkdir()

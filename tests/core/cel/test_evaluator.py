@@ -95,6 +95,7 @@ def _to_json(value: Any) -> str:
     return json.dumps(value, sort_keys=True, default=repr)
 
 
+@pytest.mark.exhaustive
 @given(st.lists(st.recursive(LEAF_EXPRESSIONS, compound_expressions, max_leaves=8), min_size=20, max_size=20))
 def test_evaluator_agrees_with_the_cel_library(sources: list[str]) -> None:
     for source in sources:

@@ -189,6 +189,7 @@ def test_failed_verification_rolls_back_the_change(host: FileHost) -> None:
     assert host.current_value == "old"
 
 
+@pytest.mark.exhaustive
 def test_failed_rollback_is_reported_as_unrestored(host: FileHost) -> None:
     plan = host.plan(verify=(host.make_check("something else"),), inverse=(host.write("neither"),))
     change = host.change(plan)
@@ -360,6 +361,7 @@ def test_confirmation_fails_if_the_value_has_drifted(host: FileHost) -> None:
     assert host.current_value == "old"
 
 
+@pytest.mark.exhaustive
 def test_vanished_target_stops_both_the_steps_and_the_rollback(host: FileHost) -> None:
     """What must hold before and after (the process is still that process) is checked again before every write."""
     target = host.root / "target"

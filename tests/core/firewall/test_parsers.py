@@ -62,6 +62,7 @@ def test_garbled_nftables_rules_get_a_verdict() -> None:
     }
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("form", [NFT, IPTABLES], ids=["nft", "iptables"])
 def test_an_unknown_match_or_target_makes_the_verdict_unknown(form: str) -> None:
     random = Random(2)

@@ -309,6 +309,7 @@ def test_crashes_and_clock_jumps_neither_lose_nor_duplicate_runs(
     assert sorted(executed_times) == sorted(simulated_bot.started)
 
 
+@pytest.mark.exhaustive
 @given(SWEEPS, st.sampled_from(START_TIMES), st.integers(1, 12))
 def test_uninterrupted_bot_runs_every_due_time(sweep: Sweep, begin: datetime, hours: int) -> None:
     simulated_bot = SimulatedBot(sweep, begin)

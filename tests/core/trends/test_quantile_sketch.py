@@ -59,6 +59,7 @@ def exceeds_error(weighted_values: list[tuple[float, float]], value: float, quan
     return below > quantile * total + slack or up_to < quantile * total - slack
 
 
+@pytest.mark.exhaustive
 @given(hosts=host_series())
 def test_sketch_is_exact_within_its_capacity(hosts: list[list[Point]]) -> None:
     all_points = [point for points in hosts for point in points]

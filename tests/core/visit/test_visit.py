@@ -57,8 +57,8 @@ def probe(name: str, script: str, **options: object) -> Probe[OutputFacts]:
     return Probe(name=name, question="?", script=script, parse=parse_facts, facts=OutputFacts, **options)  # type: ignore[arg-type]
 
 
-def visit(argv: Sequence[str], *probes: Probe[OutputFacts], root: bool = True, window: float = 0.2, feed: str = "{}"):
-    program = feed.format(compose_program(probes, nonce=NONCE, window=window))
+def visit(argv: Sequence[str], *probes: Probe[OutputFacts], root: bool = True, window: float = 0.2, feed=str):
+    program = feed(compose_program(probes, nonce=NONCE, window=window))
     result = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=60, check=True)
     assert result.stderr == b""
     return parse_output(result.stdout, probes, nonce=NONCE, root=root, root_reason="sudo: a password is required")
@@ -75,6 +75,12 @@ def shell(request: pytest.FixtureRequest) -> Sequence[str]:
 
 
 OK_PROBE = probe("ok", "echo fine")
+
+
+def shorten_batch_timeout(program: str) -> str:
+    """A hanging probe first uses up the time of its whole batch. All probes are then run again, one at a time."""
+    assert "\nBATCH_SECONDS=8\n" in program
+    return program.replace("\nBATCH_SECONDS=8\n", "\nBATCH_SECONDS=0\n")
 
 
 def test_each_probe_has_its_own_stdout_without_stderr(shell) -> None:
@@ -110,7 +116,8 @@ FAILING_SCRIPTS = {
 @pytest.mark.parametrize(("script", "reason"), FAILING_SCRIPTS.values(), ids=FAILING_SCRIPTS.keys())
 def test_failing_probe_does_not_affect_the_others(shell, script: str, reason: str) -> None:
     limit = 1.0 if "timed out" in reason else 20.0
-    outcomes = visit(shell, probe("bad", script, timeout=limit, max_bytes=4096), OK_PROBE)
+    feed = shorten_batch_timeout if "timed out" in reason else str
+    outcomes = visit(shell, probe("bad", script, timeout=limit, max_bytes=4096), OK_PROBE, feed=feed)
     assert outcomes["bad"] == Unknown(reason)
     assert text_of(outcomes["ok"]) == "fine\n"
 
@@ -230,7 +237,7 @@ def test_visit_runs_at_nice_19(shell, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_section_times_out_without_the_timeout_command() -> None:
     program = compose_program([probe("bad", "sleep 30 & sleep 30", timeout=1.0), OK_PROBE], nonce=NONCE, window=0.2)
-    program = program.replace("timeout --version", "false")
+    program = shorten_batch_timeout(program).replace("timeout --version", "false")
     stdout = subprocess.run(["sh"], input=program.encode(), capture_output=True, timeout=25, check=True).stdout
     outcomes = parse_output(stdout, [probe("bad", "", timeout=1.0), OK_PROBE], nonce=NONCE, root=True)
     assert outcomes["bad"] == Unknown("timed out after 1 s")
@@ -251,6 +258,7 @@ def test_a_visit_does_not_rely_on_a_timeout_other_than_gnus(does: str, tmp_path:
     (tmp_path / "timeout").chmod(0o755)
     probes = [OK_PROBE, probe("bad", "exit 7"), probe("slow", "sleep 30", timeout=1.0)]
     program = compose_program(probes, nonce=NONCE, window=0.2).replace("PATH=/usr/sbin:", f"PATH={tmp_path}:/usr/sbin:")
+    program = shorten_batch_timeout(program)
     stdout = subprocess.run(["dash"], input=program.encode(), capture_output=True, timeout=60, check=True).stdout
     outcomes = parse_output(stdout, probes, nonce=NONCE, root=True)
     assert text_of(outcomes["ok"]) == "fine\n"

@@ -26,6 +26,8 @@ from tests.engine.change.rollout_fleet import HOST_NAMES, Fleet, request_rollout
 from tests.fakes.approval import BOB, POLICY, make_slack_account
 from tests.fakes.hostile_text import join_runs
 
+pytestmark = pytest.mark.exhaustive(quick=3)
+
 
 @pytest.fixture
 def fleet(tmp_path: Path) -> Fleet:

@@ -31,6 +31,8 @@ from tests.engine.change.multi_step_host import MultiStepHost
 from tests.fakes.approval import ALICE, BOB, CAROL, POLICY, build_change, make_pending_record, make_slack_account
 from tests.fakes.changes import CrashCounter, CrashingPort, Killed
 
+pytestmark = pytest.mark.exhaustive(quick=5)
+
 
 @pytest.fixture
 def world(tmp_path: Path) -> MultiStepHost:

@@ -147,6 +147,7 @@ async def test_missed_runs_are_recorded_and_the_latest_is_run(history: FleetHist
     assert first.why == phrases.MISSED_BOT_DOWN
 
 
+@pytest.mark.exhaustive
 async def test_month_of_downtime_records_every_missed_run(history: FleetHistory, clock: FakeClock) -> None:
     bot = make_scheduler(history, clock, SWEEP)
     await bot.poll()
@@ -614,6 +615,7 @@ class RealClock(FakeClock):
         return datetime.now(UTC)
 
 
+@pytest.mark.exhaustive(quick=1)
 async def test_loop_runs_due_sweeps_and_picks_up_config_changes(
     history: FleetHistory, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -618,6 +618,7 @@ async def test_sweep_without_settings_probes_reports_nothing_as_unknown(fleet: F
 # --- over the real store ----------------------------------------------------------------------------------------------
 
 
+@pytest.mark.exhaustive
 async def test_a_changed_setting_is_posted_once_while_the_clock_runs_and_again_on_another_day(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
