@@ -48,10 +48,12 @@ def build_services_probe(changes: Sequence[ServiceParams]) -> Probe[UnitDetailsF
 
 
 def complete_unit(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
+    """Add or remove ".service", so that the name is the one that the host's service manager uses."""
     facts = snapshot.facts("units")
-    unit = f"{raw_params['unit']}.service"
-    if isinstance(facts, UnitsFacts) and unit in facts.units:
-        return {**raw_params, "unit": unit}
+    typed_name = str(raw_params["unit"])
+    for unit in (f"{typed_name}.service", typed_name, strip_service_suffix(typed_name)):
+        if isinstance(facts, UnitsFacts) and unit in facts.units:
+            return {**raw_params, "unit": unit}
     return raw_params
 
 

@@ -15,7 +15,7 @@ from bot.probes.ipvs.facts import IpvsFacts, RealServer, Service
 from bot.probes.netns import NetnsFacts
 from bot.probes.sysctl_net import SysctlFacts
 from tests.actions.real_kernel import make_snapshot
-from tests.support.action_cases import CATALOG, make_blank_facts, make_namespace
+from tests.support.action_cases import CATALOG, make_blank_facts, make_namespace, make_units_facts
 
 LONG_POD = "kube-system/node-local-dns-5d78c9869d-x7k2p"
 OWNERS: Mapping[str, Mapping[str, Any]] = {
@@ -177,3 +177,12 @@ def test_a_route_is_spelled_as_ip_prints_it(typed: tuple[str, str], expected: tu
     destination, gateway = typed
     params = complete("route.add", to=destination, via=gateway, dev="eth0")
     assert (params["to"], params["via"]) == expected
+
+
+@pytest.mark.parametrize("action", ["service.restart", "service.reload"])
+@pytest.mark.parametrize("suffix", ["", ".service"])
+@pytest.mark.parametrize(("manager", "expected"), [("systemd", "nginx.service"), ("sysv", "shop")])
+def test_a_service_is_spelled_as_its_manager_names_it(action: str, suffix: str, manager: str, expected: str) -> None:
+    typed = expected.removesuffix(".service") + suffix
+    snapshot = make_snapshot(units=make_units_facts(manager, None))
+    assert complete_parameters(CATALOG[action], {"unit": typed}, snapshot)["unit"] == expected
