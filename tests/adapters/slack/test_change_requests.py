@@ -191,6 +191,21 @@ def test_any_spelling_of_a_service_selects_it_in_the_menu(service: str) -> None:
     assert menu["initial_option"]["value"] == "service=10.96.0.10:80/tcp real_server=10.0.1.8:80"
 
 
+@pytest.mark.parametrize("params", [{}, {"net.core.somaxconn": "4096"}])
+def test_a_form_without_a_menu_asks_only_for_missing_values_and_shows_no_markup(params: dict[str, str]) -> None:
+    command = Command(CommandWord.PROPOSE, "node-1", ("sysctl.set",), params, "x")
+    view = json.dumps(form.build_change_request_form(CATALOG, RunFormOrigin("C1"), command, []))
+    assert ("Type the values" in view) == (not params)
+    assert "`" not in view
+
+
+async def test_the_button_for_an_action_without_a_command_names_the_action(bot: Bot) -> None:
+    await bot.slack.post_as("alice", "#netops", "@netdiag reload nginx on node-3, new cert")
+    [root] = bot.slack.messages("#netops")
+    await bot.slack.wait_until(lambda: bot.slack.thread("#netops", root.ts))
+    assert "Reload a service on node-3" in json.dumps(bot.slack.thread("#netops", root.ts)[-1].blocks)
+
+
 def test_a_real_server_can_be_named_like_its_host() -> None:
     catalog = replace(CATALOG, inventory=Inventory(hosts={"web-2": Host(name="web-2", address="10.0.1.7")}))
     command = Command(CommandWord.PROPOSE, "node-1", ("ipvs.drain",), {"real_server": "web-2"}, "x")

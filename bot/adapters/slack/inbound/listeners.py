@@ -279,7 +279,9 @@ class SlackListeners:
             return [command_text, command_text]
         if command.word is CommandWord.PROPOSE:
             target_suffix = f" on {command.target}" if command.target else ""
-            return [f"{find_spec(command).label}{target_suffix}…", command_text, answers.OPEN_CHANGE_FORM]
+            spec = find_spec(command)
+            action = None if spec.arguments.action else self.catalog.actions.get("".join(command.playbooks))
+            return [f"{action.title if action else spec.label}{target_suffix}…", command_text, answers.OPEN_CHANGE_FORM]
         if command.word is CommandWord.FORM:
             return ["Diagnose hosts…", command_text, answers.OPEN_FORM]
         if command.word is CommandWord.SHOW:

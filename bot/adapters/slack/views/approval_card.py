@@ -124,7 +124,8 @@ def _list_paragraphs(record: ChangeRecord) -> Iterator[tuple[str, Sequence[tuple
     change = record.change
     if not change.reverts:
         reason = f"“{change.reason}”" if change.reason else change.because
-        yield format_step(change).capitalize() or "Why", [("", reason)]
+        step = format_step(change).capitalize()
+        yield f"{step} · Why" if step and change.reason else step or "Why", [("", reason)]
     if change.plan.runs:
         yield "Script", [("", change.plan.does)]
     yield f"{overall_risk(change).capitalize()} risk", group_by_hosts(change, lambda outline: outline.impact)

@@ -150,7 +150,7 @@ def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] 
     menu = _build_target_menu(targets or (), typed_target)
     if menu:
         yield build_input(TARGET, "Target and current value", menu)
-    elif targets is not None:
+    elif targets is not None and any(field.required and field.name not in filled.params for field in action.parameters):
         yield context_block("The host lists nothing that matches, or too much for a menu. Type the values.")
     shown_params = listed_params if menu else set()
     for parameter in action.parameters:
@@ -201,7 +201,8 @@ def _agrees(target: Target, typed: Mapping[str, str]) -> bool:
     """Whether a target has every typed value. A port, a protocol or ".service" may have been left out."""
     values = {"netns": "host", **target.params}
     return all(
-        values.get(name) in (value, f"{value}.service") or is_named(value, values.get(name, ""))
+        values.get(name) in (value, f"{value}.service", value.removesuffix(".service"))
+        or is_named(value, values.get(name, ""))
         for name, value in typed.items()
     )
 
@@ -217,7 +218,8 @@ def _parameter_field(parameter: ParameterHelp, value: str) -> Block:
         element = build_text_input(block_id, value, parameter.example)
     label = parameter.name.replace("_", " ").capitalize()
     field = build_input(block_id, label, element, optional=not parameter.required)
-    return field | {"hint": plain_text(f"{parameter.about} Allowed: {parameter.takes}.", 2_000)}
+    hint = f"{parameter.about} Allowed: {parameter.takes}.".replace("`", '"')  # a hint cannot be formatted
+    return field | {"hint": plain_text(hint, 2_000)}
 
 
 def _target_option(target: Target) -> Element:
