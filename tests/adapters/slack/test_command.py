@@ -128,7 +128,7 @@ INVALID_COMMANDS: dict[str, str] = {
     "silence node-3 because x": phrases.error_of(parse_silence, "node-3 because x"),
     "unsilence": "needs an id",
     "sockets": "needs a target",
-    "restart node-3 nginx now-ish": "restart HOST SERVICE because REASON",
+    "restart node-3 nginx tomorrow": "restart HOST SERVICE because REASON",
     "restart node-3 nginx unit=apache": '"unit" is given twice',
     "restart node-3 node-4": "one target",
     "restart node-3 node-4 nginx": "one target",

@@ -13,7 +13,7 @@ from bot.adapters.slack.typed_text import unquote_reason
 from bot.core.text import sanitize_text
 
 _BECAUSE = re.compile(r"(?:^|[\s,;]+)because(?:\s+|$)", re.IGNORECASE)
-_ANYWHERE = ("on <target>", "<target:hosts>", "<param>")
+_ANYWHERE = ("on <target>", "<target:unlabeled>", "<param>")
 _REAL_SERVER = (
     Phrase("<target> <service> <real_server:endpoint>", ("<param>",)),
     Phrase("<target>? <real_server:endpoint> from <service>", _ANYWHERE),
@@ -85,7 +85,7 @@ def _read(phrases: Sequence[Phrase], text: str, names: TypedNames) -> Values:
     words_read = 0
     for phrase in phrases:
         whole_readings = [reading for reading in matcher.match(phrase) if reading.end == len(words)]
-        if readings := _prefer_targets(list_distinct(whole_readings)):
+        if readings := prefer_targets(list_distinct(whole_readings)):
             if len(readings) > 1:
                 raise UsageError(f"this could mean {' or '.join(map(_describe, readings[:2]))}")
             return readings[0]
@@ -93,7 +93,7 @@ def _read(phrases: Sequence[Phrase], text: str, names: TypedNames) -> Values:
     raise explain_unexpected(words, words_read, names)
 
 
-def _prefer_targets(readings: Sequence[Values]) -> Sequence[Values]:
+def prefer_targets(readings: Sequence[Values]) -> Sequence[Values]:
     """In `set role=web …` and `restart web unit=nginx`, the first word is the target and not a parameter."""
     if any(name == PARAMETER for reading in readings for name, _ in reading):
         return [reading for reading in readings if "target" in single_values(reading)] or readings

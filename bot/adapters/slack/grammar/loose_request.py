@@ -5,11 +5,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.adapters.slack.grammar import reason
-from bot.adapters.slack.grammar.change_syntax import explain_unexpected
+from bot.adapters.slack.grammar.change_syntax import explain_unexpected, prefer_targets
 from bot.adapters.slack.grammar.opening import Opening, correct_verb, is_place, list_openings
 from bot.adapters.slack.grammar.paraphrases import PARAPHRASES, REFERENTS, Paraphrase
 from bot.adapters.slack.grammar.phrase import Phrase, PhraseMatcher, Reading, Values, list_distinct, single_values
-from bot.adapters.slack.grammar.words import CONJUNCTION, find_clause_end, locate_words
+from bot.adapters.slack.grammar.slots import TICKET
+from bot.adapters.slack.grammar.words import CONJUNCTION, can_end_list, find_clause_end, locate_words
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.typed_names import TypedNames, UnexpectedWord
 
@@ -17,7 +18,9 @@ MAX_ASIDE_WORDS = 4
 MAX_SEARCHED_WORDS = 60
 """The command must be among this many first words, because the search delays the acknowledgement."""
 _REASON_KEYWORD = re.compile(rf"^(?:due to|reason is|reason:|{CONJUNCTION})(?:\s+|$)", re.IGNORECASE)
-_REASON_START = re.compile(r"(?:for|to|per|re|before|ahead of|we|i|it|its|they|there)\b", re.IGNORECASE)
+_REASON_START = re.compile(
+    r"(?:for|to|per|re|before|ahead of|in order to|same as|we|i|it|its|they|there)\b", re.IGNORECASE
+)
 """Text that starts like this is not a description of the word before it."""
 _POLITE_WORDS = frozenset({"please", "pls", "plz", "you"})
 _NOT_IN_ASIDE = vocabulary.QUALIFIERS | {"&", "and", "by", "like", "nor", "on", "or", "tcp", "than", "then", "udp"}
@@ -116,14 +119,16 @@ class _RequestFinder:
                 candidates = [candidate for candidate in candidates if self._can_end(candidate)]
                 best_rank = max((candidate.rank for candidate in candidates), default=None)
                 best = [candidate for candidate in candidates if candidate.rank == best_rank]
-                if len(list_distinct([candidate.reading for candidate in best])) == 1:
-                    yield best[0]
+                meanings = prefer_targets(list_distinct([candidate.reading for candidate in best]))
+                if len(meanings) == 1:
+                    yield next(candidate for candidate in best if {*candidate.reading.values} == {*meanings[0]})
 
     def _can_end(self, candidate: _Candidate) -> bool:
         """A command takes all of a later clause or none of it: in ", 200 drops/s", the number is not a value."""
         end = candidate.reading.end
         if find_clause_end(self._words, end) == end:
-            return True
+            # A ticket that only starts a parenthesis stays in it: "(CHG-9, connections were cut)".
+            return not (TICKET.fullmatch(self._texts[end - 1]) and re.fullmatch(r"\([^)]*", self._quote(end - 1, end)))
         positions = range(candidate.opening.verb, end)
         verb = next((index for index in positions if not is_place(self._texts[index], self._names)), end)
         skipped_positions = {index for aside in candidate.reading.asides for index in (*aside, aside.stop)}
@@ -186,10 +191,10 @@ class _RequestFinder:
             if reason.is_conditional_clause(clause):
                 raise reason.explain_objection(clause)
             return
-        # Any word can narrow several hosts: "restart nginx on web canaries".
         target = single_values(reading.values).get("target", "")
-        has_several_hosts = target not in ("", *self._names.hosts) or "excluded" in single_values(reading.values)
-        is_self_contained = _is_specific(values) and candidate.paraphrase.has_verb and not has_several_hosts
+        is_self_contained = (
+            _is_specific(values) and candidate.paraphrase.has_verb and not self._may_alter_hosts(reading)
+        )
         if (
             reason.continues_request(clause, self._names)
             or not (is_self_contained or _REASON_START.match(clause))
@@ -197,6 +202,16 @@ class _RequestFinder:
         ):
             is_preposition = self._words[reading.end].text.lower() in ("on", "in") and len(clause.split()) > 1
             raise self._explain_unexpected(candidate.opening.verb, reading.end + is_preposition)
+
+    def _may_alter_hosts(self, reading: Reading) -> bool:
+        """Any word can narrow a group ("on web canaries"), or make a subject of a list ("and lb-2 report errors")."""
+        target = single_values(reading.values).get("target", "")
+        last_name = reading.values[-1][0] if reading.values else ""
+        if last_name == "excluded":
+            return True
+        if target and any(term not in self._names.hosts for term in target.split(",")):
+            return last_name == "target" or self._words[reading.end].text.lower() in ("at", "in", "on")
+        return last_name == "target" and "," in target and not can_end_list(self._words, reading.end)
 
     def _resolve_references(self, candidate: _Candidate) -> Values:
         """Take what "it" stands for, and a missing host, from the other words, if they leave no choice."""
@@ -216,10 +231,18 @@ class _RequestFinder:
     def _find_referent(self, patterns: Sequence[str], positions: Sequence[int], known: Mapping[str, str]) -> Values:
         for pattern in patterns:
             readings = (reading for start in positions for reading in self._matcher.match(Phrase(pattern), start))
-            referents = {reading.values[0] for reading in readings if reading.values[0][1] not in known.values()}
+            referents = {reading.values[0] for reading in readings if not self._is_doubtful_referent(reading)}
+            referents = {(name, value) for name, value in referents if value not in known.values()}
             if referents:
                 return (*referents,) if len(referents) == 1 else ()
         return ()
+
+    def _is_doubtful_referent(self, reading: Reading) -> bool:
+        """In "on web-1, lb-1 and lb-2 report errors", it is unclear where the list ends. "or" leaves a choice."""
+        if "or" in (*self._texts[: reading.end - 1][-1:], *self._texts[reading.end :][:1]):
+            return True
+        is_list = "," in reading.values[0][1]
+        return is_list and not (self._words[reading.end - 1].starts_clause or can_end_list(self._words, reading.end))
 
     def _quote(self, start: int, end: int) -> str:
         """The words between two positions, as they were typed."""
@@ -242,6 +265,9 @@ def _join_clauses(*clauses: str) -> str:
 
 def _trim(text: str) -> str:
     """Remove the punctuation and the conjunction that join a reason to the command."""
+    text = re.sub(r"^(?:[-=]>|[→,;])\s*", "", text)
     text = _REASON_KEYWORD.sub("", re.sub(r"^\(([^()]*)\)[,.]?$", r"\1", text))
+    if "(" not in text:  # the command ends inside a parenthesis
+        text = re.sub(r"(?<=\w)\)", "", text)
     ends_with_emoji = re.search(r"(?<!\w):[\w+-]+:$", text)
     return text if ends_with_emoji else text.rstrip(",;.:")

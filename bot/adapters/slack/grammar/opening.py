@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from bot.adapters.slack.grammar.paraphrases import PARAPHRASES
-from bot.adapters.slack.grammar.slots import TICKET
+from bot.adapters.slack.grammar.slots import TICKET, find_typed_target
 from bot.adapters.slack.grammar.words import Word
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.typed_names import TypedNames
@@ -33,7 +33,7 @@ _NOT_BEFORE_IMPERATIVE = (
     | vocabulary.SUBJECTS
     | vocabulary.QUALIFIERS
     | vocabulary.QUESTION_WORDS
-    | {"a", "also", "an", "because", "just", "of", "or", "probably", "to", "you"}
+    | {"a", "also", "an", "because", "just", "of", "or", "probably", "ran", "to", "you"}
 ) - {"today"}
 _COMMAND_NAMES = sorted({paraphrase.name for paraphrase in PARAPHRASES})
 MIN_TYPO_LENGTH = 4
@@ -77,12 +77,12 @@ def _can_precede_imperative(words: Sequence[str], *, is_polite: bool) -> bool:
         return False
     content_words = [word.lower() for word in words if word.lower() not in ("please", "pls", "plz")]
     is_statement = len(content_words) > 1 and vocabulary.QUALIFIERS.isdisjoint(content_words)
-    return is_polite or is_statement or bool(TICKET.search(words[-1]))
+    return is_polite or is_statement or words[-1].startswith("#") or bool(TICKET.search(words[-1]))
 
 
 def is_place(word: str, names: TypedNames) -> bool:
     """Whether a word can be a part of "on web-1" before a verb."""
-    return word.lower() == "on" or bool(names.find_target(word))
+    return word.lower() == "on" or bool(find_typed_target(word, names))
 
 
 def strip_opening(text: str, names: TypedNames) -> str:

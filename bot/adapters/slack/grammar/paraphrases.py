@@ -28,13 +28,13 @@ class Paraphrase:
 
 
 REFERENTS: Mapping[str, Sequence[str]] = {
-    "target": ("on <target:host>", "<target:host>"),
+    "target": ("on <target:host_list>", "<target:host_list>"),
     "director": ("on <target:host>", "<target:host> still? has|lists|sends|routes"),  # others may be the real server
     "key": ("<key>", "<key:loose_key>"),
     "service": ("from|in|behind|vip|service <service>",),
     "real_server": ("<real_server:endpoint>",),
     "unit": (
-        "<unit:name> on <target:host>",
+        "<unit:name> on <target:host_list>",
         "<unit:name> is|was|has|keeps|looks|seems|stuck|hung|wedged|died|crashed|config",
     ),
 }
@@ -52,10 +52,11 @@ _HOST_NOUNS = "hosts|nodes|servers|machines|boxes"
 _TARGETS = (
     "host|node|server? <target>",
     "the <target:host> host|node|server|box|machine|director|load-balancer",
-    "both? <target:host_list>",
+    "both <target:host_list>",
     "<target:all_hosts>",
     f"all|both? of? the|our? whole|entire? <target:group> {_HOST_NOUNS}|group|tier|fleet|pool",
     f"all the? {_HOST_NOUNS} in the? <target:group> group?",
+    f"all? the? {_HOST_NOUNS} with|matching|labeled|labelled <target:group>",
     "all of? <target:group>",
     "every|each <target:group> host|node|server|machine|box",
 )
@@ -66,13 +67,14 @@ def _after(prepositions: str) -> tuple[str, ...]:
     return (
         *(f"only|just? {prepositions} {target} only?" for target in _TARGETS),
         "everywhere target=all",
-        "except|excluding|but|but-not|not on|for? <excluded:target>|<excluded:host_list>",
+        "except|excluding|but|but-not|not on|for? <excluded:target>",
     )
 
 
 _ON = (*_after("on|for|across|at|@"), "in <target>")
 _ON_OR_BARE = (*_ON, "<target:hosts>")
 _THE = "the|a|an|our|my|that|this?"
+_SHELL = "run|execute? sudo?"
 _TO = "to|->|→"
 _WANT = "i|we? need|want|get|have|i'd-like|we'd-like|request"
 _NEEDS = "needs|need|needs-to|has-to|should|must|could-use"
@@ -81,6 +83,7 @@ _IN_NAMESPACE = (
     "in|inside|for the <netns:namespace> network? pod|container|namespace|netns only?",
     "netns|namespace <netns:namespace>",
 )
+_NAMESPACE_FIRST = "in|inside pod|container|namespace|netns <netns:namespace> on? <target>? please|pls?"
 
 _SET = (
     "set|change|raise|increase|bump|bump-up|up|boost|crank|crank-up|lift|grow|widen|expand|extend|push|bring|lower|"
@@ -166,7 +169,7 @@ def _list(
     command: str, starts: Sequence[str], parts: Sequence[str] = (), *, has_verb: bool = True, needs_values: bool = False
 ) -> list[Paraphrase]:
     """Each phrase also allows courtesy, a ticket, and hosts before the verb: "on web-1, restart nginx"."""
-    prefix = "on? <target:hosts>? please|pls? " if "{target}" in command else ""
+    prefix = "on|on-both|ssh? <target:hosts>? please|pls? " if "{target}" in command else ""
     return [
         Paraphrase(command, Phrase(prefix + start, (*parts, *_COURTESY)), has_verb, needs_values) for start in starts
     ]
@@ -187,6 +190,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
         [
             f"{_SET} … {_KEY}",
             f"{_SET} on <target> {_KEY}",
+            f"{_NAMESPACE_FIRST} {_SET} {_KEY}",
             f"double|triple|halve {_KEY} on? <target>? {_TO} <value:quantity>",
             "give <target:hosts> a|an <key:loose_key> of <value:quantity>",
             f"{_SET} the? conntrack-table bigger|larger key=net.netfilter.nf_conntrack_max",
@@ -199,7 +203,8 @@ PARAPHRASES: Sequence[Paraphrase] = (
         _request("set"),
         [
             f"{_SET}|apply {_THE} {_SYSCTL}? <target:hosts>? <param:setting>",
-            "sudo? sysctl -w? <target:hosts>? <param:setting>",
+            f"{_SHELL} sysctl -w? <target:hosts>? <param:setting>",
+            f"{_NAMESPACE_FIRST} {_SET} {_SYSCTL}? <param:setting>",
             f"enable|turn-on|switch-on {_KEY} value=1",
             f"disable|turn-off|switch-off {_KEY} value=0",
             f"turn|switch {_KEY} back? on value=1 on|for <target>",
@@ -217,7 +222,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
             f"{_KEY} on? <target>? <previous:quantity> {_TO} <value:quantity>",
             f"{_KEY} on? <target>? {_NEEDS} be|go|bumping|raising? {_WAS_SET}? up|down? {_TO}|at? <value:quantity>",
             f"{_NEEDS} {_KEY} {_WAS_SET}? {_TO}|at|of? <value:quantity>",
-            f"{_NEEDS} <param:setting>",
+            f"all|both? {_NEEDS} <param:setting>",
             "<key> <value:quantity> on? <target>? please|pls|plz",
         ],
         _SYSCTL_PARTS,
@@ -252,7 +257,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
             ),
             f"{_SET} the? <target:hosts>? timeouts",
             "timeouts <target>",
-            "ipvsadm --set",
+            f"{_SHELL} ipvsadm --set",
         ],
         (*_TIMEOUT_PARTS, *_TIMEOUT_VALUES),
     ),
@@ -296,6 +301,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
             f"set|drop|lower|change the? weight of|for|on {_SERVER_OR_HOST} on? <target>? {_TO} 0|zero",
             f"set|drop|lower|change {_SERVER} {_TO}? weight {_TO}? 0|zero",
             f"set? weight {_TO}? 0|zero for|on {_SERVER}",
+            f"{_SHELL} ipvsadm -e -t <service> -r <real_server:endpoint> -w 0",
             f"zero|zero-out the? weight of|for|on {_SERVER_OR_HOST}",
             f"{_DRAIN} it|that|this service= real_server=",
             f"{_DRAIN} it|that|this real_server= from|out-of|in {_SERVICE}",
@@ -324,6 +330,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
             f"take|pull {_SERVER} out-of|from {_IPVS}|the-ipvs-table",
             f"take-out {_THE} {_STALE} {_SERVER_NOUN}? <real_server:endpoint>",
             f"take|pull {_THE} {_STALE} {_SERVER_NOUN}? <real_server:endpoint> out?",
+            f"{_SHELL} ipvsadm -d -t <service> -r <real_server:endpoint>",
             "prune ipvs?",
         ],
         _SERVER_PARTS,
@@ -337,16 +344,21 @@ PARAPHRASES: Sequence[Paraphrase] = (
     ),
     *_list(
         _request("propose", "container.restart"),
-        [f"{_RESTART} the? <container:word> container", f"{_RESTART} the? container <container:word>?"],
+        [
+            f"{_RESTART} the? <container:word> container",
+            f"{_RESTART} the? container <container:word>?",
+            f"{_SHELL} docker|podman restart <container:word>",
+        ],
         _ON,
     ),
     *_list(
         _request("restart"),
         [
-            f"sudo? systemctl? {_RESTART} {_UNIT}",
+            f"sudo? {_RESTART} {_UNIT}",
+            f"{_SHELL} systemctl restart {_UNIT}",
             f"{_RESTART} the? <unit:word> service|daemon|unit",
             f"{_RESTART} {_THE} service|unit <unit:word>?",
-            "sudo? service <unit:word> restart",
+            f"{_SHELL} service <unit:word> restart",
             f"kick {_UNIT} on <target>",
             f"give {_UNIT} on? <target>? a quick? restart|bounce|kick",
             f"do a quick? restart|bounce of {_UNIT}",
@@ -372,8 +384,21 @@ PARAPHRASES: Sequence[Paraphrase] = (
     ),
     *_list(
         _request("propose", "service.reload"),
-        [f"sudo? systemctl? reload {_UNIT} config?", "reload it unit="],
+        [
+            f"{_SHELL} systemctl? reload {_UNIT} config?",
+            f"{_SHELL} service <unit:word> reload",
+            f"{_SHELL} nginx -s reload unit=nginx",
+            f"do? a? quick|graceful? reload of {_UNIT} on? <target>? please|pls",
+            f"gracefully reload {_UNIT}",
+            "reload it unit=",
+        ],
         _ON_OR_BARE,
+    ),
+    *_list(
+        _request("propose", "service.reload"),
+        [f"{_WANT} {_UNIT} on? <target>? reloaded", f"{_UNIT} on? <target>? {_NEEDS} a|be? reload|reloading|reloaded"],
+        _ON_OR_BARE,
+        has_verb=False,
     ),
     *_list(
         _request("script"),

@@ -33,8 +33,10 @@ _QUESTION = re.compile(
 )
 _RETRACTION = re.compile(
     r"""(?:(?:actually|but|oh|please|wait|just)\ )*
-    (?:no|nope|nah|not|never|do\ not|don'?t|wait|hold\ (?:on|off)|kidding|jk|nvm|never\ ?mind|(?:scratch|cancel|ignore))
-    (?:\ (?:yet|now|just|do|run|it|that|this|really|need|needed|wait|though|today|anymore|please|don'?t))*""",
+    (?:no|nope|nah|not|never|do\ not|don'?t|wait|hold\ (?:on|off)|kidding|jk|nvm|never\ ?mind|scratch|cancel|ignore
+      |(?:as\ )?(?:a\ )?dry[ -]run)
+    (?:\ (?:yet|now|just|do|run|it|that|this|really|need|needed|wait|though|today|anymore|please|don'?t
+      |only|first))*""",
     _FLAGS,
 )
 _EXCEPTION = re.compile(
@@ -59,6 +61,8 @@ _CONDITION = re.compile(
         if | unless | when | whenever | once | until | till | pending | provided | as\ soon | (?:just\ )?in\ case
       | but | instead | or(?!\ (?:we|it|they|else)\b) | not | never | maybe
       | after | during | starting | temporarily | later | earlier | yesterday | ago | next\ \w+
+      | last\ (?:night|week|month|time|{_DAY}) | this\ (?:morning|afternoon|evening)
+      | (?:\d+|an?|a\ few)\ ?{vocabulary.TIME_UNIT}\ ago
       | (?:on\ |this\ )?(?:{_DAY}) | (?:at|in)\ (?:{_TIME}|noon|midnight|(?:\d+|an?)\ ?{vocabulary.TIME_UNIT})
     )(?![\w'-])""",
     _FLAGS,

@@ -8,12 +8,12 @@ from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.typed_changes import find_sysctl_key
 from bot.adapters.slack.typed_names import TypedNames, clean_word, looks_like_host
 from bot.core.hosts.endpoint import parse_service
-from bot.core.hosts.selector import ALL_HOSTS
+from bot.core.hosts.selector import ALL_HOSTS, is_glob
 
 Slot = Callable[[Sequence[str], TypedNames], Iterator[tuple[int, str]]]
 """Yields each way to read a value from the first words: their number, and the value as a command spells it."""
 
-TICKET = re.compile(r"(?:[A-Z]{2,}|[Ii]nc|[Cc]hg)-?\d+|#\d+")
+TICKET = re.compile(r"(?:[A-Z]{2,}|[Ii]nc|[Cc]hg)-?\d+|#\d+|P\d")
 CHANGE_ID = re.compile(r"c(?=.*\d)[0-9a-f]+|c[0-9a-f]{5,}")
 """An ID or its prefix."""
 DURATION = re.compile(rf"(?:\d+(?:\.\d+)?(?:{vocabulary.TIME_UNIT}|ms))+", re.IGNORECASE)
@@ -37,9 +37,14 @@ def find_typed_target(word: str, names: TypedNames) -> str:
     for typed, term in zip(filter(None, typed_terms), target.split(","), strict=False):
         name = term.removeprefix("!")
         is_synonym = name == ALL_HOSTS and typed.removeprefix("!") != ALL_HOSTS
-        if is_synonym or ("*" in name and not any(fnmatchcase(known, name) for known in names.targets)):
+        if is_synonym or (is_glob(name) and not any(fnmatchcase(known, name) for known in names.targets)):
             return ""
     return target
+
+
+def is_meant_as_host(word: str, names: TypedNames) -> bool:
+    """Whether a word is a host, or is numbered like one: "web-9" beside "web-1"."""
+    return word in names.hosts or bool(_NUMBERED_HOST.fullmatch(word) and names.find_close(word)[1])
 
 
 def is_prose(word: str) -> bool:
@@ -60,8 +65,12 @@ def _shaped_like(pattern: str) -> Slot:
 
 
 def _read_hosts(word: str, names: TypedNames) -> str:
+    return find_typed_target(word.removesuffix("'s"), names)
+
+
+def _read_unlabeled(word: str, names: TypedNames) -> str:
     """A target without a label, which could be an argument: `script deploy env=prod`."""
-    return "" if "=" in word else find_typed_target(word.removesuffix("'s"), names)
+    return "" if "=" in word else _read_hosts(word, names)
 
 
 def _read_host(word: str, names: TypedNames) -> str:
@@ -74,12 +83,10 @@ def _read_group(word: str, names: TypedNames) -> str:
     return "" if target == ALL_HOSTS else target
 
 
-def _read_host_list(words: Sequence[str], names: TypedNames) -> Iterator[tuple[int, str]]:
-    """Read "web-1 and web-2". Groups do not count: "web and prod" may mean the hosts that are in both."""
-    if len(words) > 2 and words[1].lower() in ("and", "&", "+"):  # noqa: PLR2004 - two names and a conjunction
-        hosts = [*find_typed_target(words[0], names).split(","), find_typed_target(words[2], names)]
-        if all(host in names.hosts for host in hosts):
-            yield 3, ",".join(hosts)
+def _read_host_list(word: str, names: TypedNames) -> str:
+    """One or more hosts. A group does not count, because its name can be an everyday word."""
+    target = find_typed_target(word.removesuffix("'s"), names)
+    return target if all(term in names.hosts for term in target.split(",")) else ""
 
 
 def _read_all_hosts(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[int, str]]:
@@ -98,9 +105,9 @@ def _read_word(word: str, names: TypedNames) -> str:
     word = word.removesuffix("'s")
     if word.lower() in vocabulary.DAEMONS:
         return word
-    is_host = word in names.hosts or (_NUMBERED_HOST.fullmatch(word) and names.find_close(word)[1])
     is_name = re.fullmatch(r"[^\W\d][\w@.:/+-]*", word) and not TICKET.fullmatch(word)
-    return word if is_name and not (is_host or is_prose(word) or _INFLECTED_WORD.fullmatch(word.lower())) else ""
+    is_prose_word = is_prose(word) or _INFLECTED_WORD.fullmatch(word.lower())
+    return word if is_name and not (is_prose_word or is_meant_as_host(word, names)) else ""
 
 
 def _read_name(word: str, names: TypedNames) -> str:
@@ -208,9 +215,10 @@ def _read_duration(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[i
 SLOTS: Mapping[str, Slot] = {
     "target": _one_word(find_typed_target),
     "hosts": _one_word(_read_hosts),
+    "unlabeled": _one_word(_read_unlabeled),
     "host": _one_word(_read_host),
     "group": _one_word(_read_group),
-    "host_list": _read_host_list,
+    "host_list": _one_word(_read_host_list),
     "all_hosts": _read_all_hosts,
     "logged_target": _one_word(_read_logged_target),
     "word": _one_word(_read_word),

@@ -5,12 +5,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import zip_longest
 
-from bot.adapters.slack.grammar.slots import find_typed_target, is_endpoint
+from bot.adapters.slack.grammar.reason import is_predicate
+from bot.adapters.slack.grammar.slots import find_typed_target, is_endpoint, is_meant_as_host
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.typed_changes import count_sysctl_values, find_sysctl_key
 from bot.adapters.slack.typed_names import TypedNames, clean_word
 from bot.adapters.slack.typed_text import split_words
 from bot.core.errors import RequestError
+from bot.core.hosts.selector import ALL_HOSTS
 
 CONJUNCTION = r"because|b/?c|cuz|coz|cause|since|as(?! (?:soon|well|long)\b)|so|due(?= to\b)|reason(?=:| is\b)|--reason"
 """The words that separate a request from its reason."""
@@ -18,10 +20,20 @@ CONJUNCTION = r"because|b/?c|cuz|coz|cause|since|as(?! (?:soon|well|long)\b)|so|
 _ARROW = r"[-=]>|→"
 _SLASHED_NUMBER = r"\d+/(?=\d+/\d+(?![\w/]))|(?<=\d/)\d+/"
 """The first two numbers of "900/120/300"."""
-_TOKEN = re.compile(rf"""{_ARROW}|{_SLASHED_NUMBER}|(?:"[^"]*"|(?<!\w)'[^']*'(?!\w)|\s*=(?!>)\s*|(?!{_ARROW})\S)+""")
-_DASH = re.compile(r"[-—\N{EN DASH}|/]+")
+_UNSPACED_DASH = r"(?<=\d)—(?=[A-Za-z]{2})"
+_TAGS = re.compile(r"(?:\[(?![\da-fA-F]*:[\da-fA-F]*:)[^\[\]]*\])+[:,.]?(?!\S)")
+"""Such as "[prod][OPS-12]", but not an IPv6 address."""
+_TOKEN = re.compile(
+    rf"""{_ARROW}|{_UNSPACED_DASH}|{_SLASHED_NUMBER}|{_TAGS.pattern}|"""
+    rf"""(?:"[^"]*"|(?<!\w)'[^']*'(?!\w)|\s*=(?!>)\s*|(?!{_ARROW}|{_UNSPACED_DASH})\S)+"""
+)
+_SEPARATOR = re.compile(r"[-—\N{EN DASH}|/#$•]+")
 _CLAUSE_START = re.compile(rf"[(:]|(?:{CONJUNCTION})(?![\w-])", re.IGNORECASE)
-_AFTER_LIST = re.compile(r"(?:and|&|to|for|on|from|please|pls|thanks)\W*|.+=.*|[\d\[][\da-f.:/\]]*", re.IGNORECASE)
+_AFTER_LIST = re.compile(
+    r"(?:and|&|to|for|on|from|in|with|per|too|right|please|pls|thanks|asap|set|restart|reload)\W*|.+=.*|[\d\[][\da-f.:/\]]*",
+    re.IGNORECASE,
+)
+_LIST_CONJUNCTIONS = ("and", "&", "+")
 MAX_LIST_POSITION = 2
 """Any word can follow a list that is among the first words: "restart web-1, web-2 nginx"."""
 _TIME_UNIT = re.compile(rf"{vocabulary.TIME_UNIT}|ms", re.IGNORECASE)
@@ -39,6 +51,55 @@ class Word:
 
 
 def locate_words(text: str, names: TypedNames) -> list[Word]:
+    """The words of a sentence. A list of hosts is one word, so that no phrase can match only a part of it."""
+    words = _locate_exact_words(text, names)
+    start = 0
+    while start < len(words):
+        items = _find_host_list(text, words, start, names)
+        first, last = words[start], words[items[-1]]
+        hosts = ",".join(words[index].text for index in items)
+        words[start : items[-1] + 1] = [replace(last, text=hosts, start=first.start, starts_clause=first.starts_clause)]
+        start += 1
+    return words
+
+
+def _find_host_list(text: str, words: Sequence[Word], start: int, names: TypedNames) -> list[int]:
+    """The positions of the items of "web-1, web-2 and web-3". Without a list, it is only `start`."""
+    items = [start]
+    last_comma = 0
+    while find_typed_target(words[start].text, names) and (position := items[-1] + 1) < len(words):
+        previous = words[position - 1]
+        has_conjunction = words[position].text.lower() in _LIST_CONJUNCTIONS
+        has_comma = text[previous.end - 1] == ","
+        is_continued = has_comma or (has_conjunction and not words[position].starts_clause)
+        position += has_conjunction
+        if not is_continued or position == len(words):
+            break
+        if not _can_be_listed([words[index].text for index in (*items, position)], names):
+            break
+        if has_comma:
+            last_comma = len(items)
+        items.append(position)
+    if not last_comma or can_end_list(words, items[-1] + 1):
+        return items
+    # In "on web-1, lb-1 marks it unhealthy", the hosts after the comma start a sentence.
+    is_pair = items == [start, start + 1] and "," not in words[start].text
+    return items[:last_comma] if is_pair or is_predicate(words[items[-1] + 1].text) else items
+
+
+def _can_be_listed(items: Sequence[str], names: TypedNames) -> bool:
+    """Only one item can be a group, because "web and prod" may mean the hosts that are in both."""
+    terms = ",".join(items).split(",")
+    others = [term for term in terms if not is_meant_as_host(names.find_name(term) or term, names)]
+    return len(others) <= 1 and all(find_typed_target(term, names) not in ("", ALL_HOSTS) for term in others)
+
+
+def can_end_list(words: Sequence[Word], position: int) -> bool:
+    """Whether the word at this position shows that the hosts before it are not the subject of a sentence."""
+    return position == len(words) or words[position].starts_clause or bool(_AFTER_LIST.fullmatch(words[position].text))
+
+
+def _locate_exact_words(text: str, names: TypedNames) -> list[Word]:
     """A comma list, a number with its unit, and a sysctl with its values are one word each."""
     words: list[Word] = []
     tokens = list(_list_tokens(text))
@@ -53,7 +114,7 @@ def locate_words(text: str, names: TypedNames) -> list[Word]:
 def split_request(text: str, names: TypedNames) -> list[str]:
     """The words of an exact command. A question mark stays, so that no phrase matches. Raises RequestError."""
     split_words(text)  # an exact command closes its quotation marks
-    return [word.text + "?" * word.has_question_mark for word in locate_words(text, names)]
+    return [word.text + "?" * word.has_question_mark for word in _locate_exact_words(text, names)]
 
 
 def find_clause_end(words: Sequence[Word], position: int) -> int:
@@ -66,14 +127,15 @@ def _list_tokens(text: str) -> Iterator[Word]:
     previous_end = 0
     for token in _TOKEN.finditer(text):
         typed = token[0]
-        if _DASH.fullmatch(typed) or not typed.strip(".;:!…()"):
+        if _SEPARATOR.fullmatch(typed) or not typed.strip(".;:!…()"):
             ends_clause = True
             continue
         is_on_new_line = "\n" in text[previous_end : token.start()]
-        starts_clause = ends_clause or is_on_new_line or bool(_CLAUSE_START.match(text, token.start()))
+        is_tag = bool(_TAGS.fullmatch(typed))
+        starts_clause = ends_clause or is_tag or is_on_new_line or bool(_CLAUSE_START.match(text, token.start()))
         has_question_mark = "?" in typed[len(typed.rstrip("?!.,;)`")) :]
         yield Word(_unquote(typed), token.start(), token.end(), starts_clause, has_question_mark)
-        ends_clause = typed.endswith((*",;:.!?…)",))
+        ends_clause = is_tag or typed.endswith((*",;:.!?…)",))
         previous_end = token.end()
 
 
@@ -98,8 +160,8 @@ def _join(words: Sequence[Word], typed: str, next_word: Word | None, names: Type
     if re.fullmatch(r"(?:.+=)?[\d.]*\d", previous) and _TIME_UNIT.fullmatch(word):
         return previous + word.lower()[: 2 if word.lower() == "ms" else 1]
     # In "on web-1, lb-1 marks it unhealthy", the second host starts a sentence.
-    can_end_list = next_word is None or next_word.starts_clause or _AFTER_LIST.fullmatch(next_word.text)
-    continues_list = (can_end_list or len(words) <= MAX_LIST_POSITION) and _are_alike(previous, typed, names)
+    is_last_item = next_word is None or can_end_list([next_word], 0)
+    continues_list = (is_last_item or len(words) <= MAX_LIST_POSITION) and _are_alike(previous, typed, names)
     if continues_list or not word:  # a comma or question mark can be typed after a space
         return previous + typed
     return ""
