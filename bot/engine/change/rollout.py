@@ -103,7 +103,9 @@ def _check_refusals(refusals: Mapping[str, Proposal], hosts: Sequence[str]) -> N
     details = format_first_reasons(reasons, 5)
     if remaining_hosts:
         raise NotProposed(f"{details}. Request it for the other hosts: {remaining_hosts}")
-    raise NotProposed(f"{details}. No other host needs this change" if failures else details)
+    if failures and len(failures) < len(refusals):
+        raise NotProposed(f"{details}. No other host needs this change")
+    raise NotProposed(details)
 
 
 def _require_same_script(canary: Change, others: Sequence[Change]) -> None:
