@@ -1,6 +1,7 @@
 """A change does not run if its host has changed since the card, so that it would be refused now or do more."""
 
 import asyncio
+import shlex
 import shutil
 import subprocess
 import sys
@@ -141,7 +142,7 @@ for _ in range(600):
 async def test_flows_are_kept_if_their_nat_rule_has_returned(host: LiveHost) -> None:
     rule = "-d 10.9.0.53 -p udp --dport 53 -j DNAT --to-destination"
     host.sh(f"iptables -t nat -A OUTPUT {rule} 10.1.0.7:53")
-    host.start(f"{sys.executable} -c '{SEND_DATAGRAMS}'")
+    host.start(f"{shlex.quote(sys.executable)} -c '{SEND_DATAGRAMS}'")
     wait_until(lambda: "10.1.0.7" in host.sh("conntrack -L 2>&1"), "the flow")
     host.sh(f"iptables -t nat -R OUTPUT 1 {rule} 10.1.0.8:53")
     change = await host.request("flow.delete service=10.9.0.53:53 backend=10.1.0.7:53")
@@ -155,7 +156,8 @@ LISTEN = "import signal, socket; server = socket.create_server((str(), 8080)); s
 @root_mode
 async def test_a_process_that_has_become_a_protected_one_is_not_terminated(host: LiveHost) -> None:
     rename = 'lambda *_: (open("/proc/self/comm", "w").write("keepalived"), signal.pause())'
-    pid = host.start(f"setsid {sys.executable} -c 'import signal; signal.signal(signal.SIGUSR1, {rename}); {LISTEN}'")
+    program = f"import signal; signal.signal(signal.SIGUSR1, {rename}); {LISTEN}"
+    pid = host.start(shlex.join(["setsid", sys.executable, "-c", program]))
     wait_until(lambda: host.sh("ss -Htl"), "the listener")
     change = await host.request(f"process.terminate pid={pid}")
     host.sh(f"kill -USR1 {pid}")
