@@ -120,7 +120,9 @@ def run(
         for note in notes:  # a misspelled label may be why a requested playbook had nothing to check
             terminal.print_note(note)
     for reason in store_errors:
-        terminal.print_error(f"this diagnosis is not in the store: {reason}")
+        # The warning about the audit log has already given the store's error.
+        detail = "" if report.unlogged else f": {reason}"
+        terminal.print_error(f"this diagnosis is not in the store{detail}")
     raise typer.Exit(report_exit_status(report))
 
 
