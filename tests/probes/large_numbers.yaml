@@ -340,14 +340,20 @@
 
 # Use of a real server
 - {program: '$1 == inode { print $2 }', vars: {inode: <N>}, input: "<N> 7 1", output: "7"}
-- program: '" -x " $3'
+- program: '"others " (others ? "yes" : "no") ","'
   vars: {kind: -t, service: "a:1", server: "b:2"}
   input: "-a -t a:1 -r b:2 -m -w <N>\n-> b:2 <N> 0"
   output: "others no, -m -w <N> -x <N>"
+- program: no such service
+  vars: {kind: -t, service: "a:1", server: "b:2"}
+  input: "-A -t a:1 -s rr\n-a -t a:1 -r b:2 -m -w <N>\n-> b:2 <N> 0"
+  output: "-m -w <N> -x <N>"
+- {program: count++ < limit, vars: {server: "b:2", limit: 8}, input: "-> c:2 Masq <N> <N> <N>", output: "c:2"}
+- {program: 'names ~ / tcpfin /', vars: {names: " tcpfin "}, input: "Timeout (tcp tcpfin udp): 900 <N> 300", output: <N>}
 - program: function judge_quiet
   vars: {kind: -t, service: "a:1", server: "b:2"}
-  input: "before -> b:2 <N> <N> <N> <N> <N>\nafter -> b:2 <N> <N> <N> <N> <N>\nentry complete\ntable -> b:2 Masq 1 0 0"
-  output: idle 0
+  input: "before -> b:2 <N> <N> <N> <N> <N>\nafter -> b:2 <N> <N> <N> <N> <N>\nentry complete\ntable TCP a:1 rr\ntable -> b:2 Masq 1 0 0"
+  output: idle 0 last 0 -
 
 # Others
 - {program: '"switches %s', separator: '[/:]', input: "/proc/7/task/7/status:voluntary_ctxt_switches:\t<N>", output: "switches 7 <N>", rounded: true}

@@ -1,6 +1,7 @@
 """The fleet-wide probe finds the rule that is denying real connections, with each awk."""
 
 import os
+import shlex
 import shutil
 import subprocess
 import time
@@ -18,7 +19,7 @@ from tests.core.firewall.lab import build_lab
 pytestmark = pytest.mark.needs("root", "nft", "gawk", "busybox")
 NONCE = "0123456789abcdef0123456789abcdef"
 NFT_RULE_TEMPLATE = "nft 'add table ip filter; add chain ip filter in {{ type filter hook input priority 0; {}; }}'"
-FIREWALLD = f"nft -f {os.path.dirname(__file__)}/../core/firewall/rules/firewalld.rules"
+FIREWALLD = shlex.join(["nft", "-f", f"{os.path.dirname(__file__)}/../core/firewall/rules/firewalld.rules"])
 
 
 def select_awk(awk: str) -> str:
