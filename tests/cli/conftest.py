@@ -2,7 +2,7 @@
 
 import asyncio
 import functools
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -12,7 +12,7 @@ from typer.testing import CliRunner
 
 from bot.adapters.store import Store
 from bot.app import SystemClock
-from bot.cli import cli, commands
+from bot.cli import cli, commands, config_directory
 
 assert commands.__all__, "importing them registers them"
 typer.testing._get_command = functools.cache(typer.testing._get_command)  # it rebuilds all commands on each call
@@ -22,6 +22,13 @@ Netdiag = Callable[..., Any]
 @pytest.fixture(autouse=True)
 def _logs(restored_logs: None) -> None:
     """Every command redirects logging."""
+
+
+@pytest.fixture(autouse=True)
+def _forget_config_option() -> Iterator[None]:
+    """`--config` would otherwise also apply to later commands in this process that do not have the option."""
+    yield
+    config_directory.set(None)
 
 
 @pytest.fixture

@@ -357,7 +357,9 @@ def test_other_checks_still_run_if_the_state_is_unreadable(netdiag: Netdiag, tmp
     finally:
         (tmp_path / "state").chmod(0o700)
     assert status == 1, output
-    assert "may not read them" not in output
+    assert "✖ store" in output
+    # Only for root is an unreadable secret a fault: the bot gets its secrets from systemd.
+    assert ("? secrets slack_bot_token" if find_unprivileged_uid() else "✖ secrets") in output
     assert "✔ policy people: 1" in output
 
 
