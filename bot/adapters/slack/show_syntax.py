@@ -2,13 +2,13 @@
 
 import re
 from collections.abc import Iterator
-from itertools import takewhile
+from itertools import takewhile, zip_longest
 
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.phrasing.collectors import find_target
 from bot.adapters.slack.phrasing.patterns import is_topic
 from bot.adapters.slack.phrasing.sentence import Kind, Sentence, Token
-from bot.adapters.slack.phrasing.vocabulary import CHECK, DAEMONS, HEALTH, SHOW, SYMPTOM
+from bot.adapters.slack.phrasing.vocabulary import CHECK, DAEMONS, EXCLUSIONS, HEALTH, SHOW, SYMPTOM
 from bot.adapters.slack.typed_names import (
     AmbiguousCommand,
     TypedNames,
@@ -19,7 +19,9 @@ from bot.adapters.slack.typed_names import (
 )
 from bot.adapters.slack.typed_text import split_words
 from bot.core.report.counts import MATCH_PARAM, NETNS_PARAM, CountedThing
-from bot.core.report.show_request import ShowRequest
+from bot.core.report.show_request import NEGATIONS, ShowRequest, split_arguments, split_filter
+from bot.core.show.fields import normalize_state
+from bot.engine.show.topic import Topic
 from bot.engine.show.topics import TOPICS, find_topic
 
 _VERBS = "show|list|display|dump|print|view|see|pull-up"
@@ -39,6 +41,8 @@ _FILTER_BY_KEYWORD = {
     "bond": "bond",
     "bridge": "bridge",
 }
+_NAMESPACE_WORDS = ("pod", "container", "netns", "namespace")
+_NEGATING_WORDS = EXCLUSIONS | {"aren't", "isn't", "non"}
 _VALUE_KINDS = (Kind.ENDPOINT, Kind.ADDRESS, Kind.NUMBER, Kind.INTERFACE, Kind.KEY, Kind.NAME)
 _MODIFYING_ARGUMENT = re.compile(r"-.*|add|append|change|del|delete|down|flush|replace|set")
 _SENTENCE_TOPICS = [topic for topic in TOPICS.values() if topic.keywords]
@@ -71,8 +75,8 @@ def list_patterns() -> Iterator[str]:
 def parse_show(_word: CommandWord, text: str, names: TypedNames) -> Command:
     """Parse `TARGET TOPIC [FILTER] [netns=NAME]`. In a thread, the target is optional."""
     words = names.join_numbers(split_words(text))
-    namespaces = [word for word in words if word.startswith(f"{NETNS_PARAM}=")]
-    words = [word for word in words if word not in namespaces]
+    leading_namespaces = [word for word in words[:2] if word.startswith(f"{NETNS_PARAM}=")]
+    words = [word for word in words if word not in leading_namespaces]
     if words and (not find_topic(words[0]) or names.find_target(words[0])):
         target = _read_target(words.pop(0), names) if len(words) > 1 else names.find_target(words.pop())
     else:
@@ -84,16 +88,18 @@ def parse_show(_word: CommandWord, text: str, names: TypedNames) -> Command:
     if not words:
         raise AmbiguousCommand(f"Choose a topic for {target}.", (), _list_topic_commands(target))
     topic = find_topic(clean_word(words[0]))
-    filters = [clean_word(word) for word in words[1:]]
-    if topic is None or len(filters) > 1 or len(namespaces) > 1 or f"{NETNS_PARAM}=" in namespaces:
-        raise UsageError("expected a topic and at most one filter")
-    match = "".join(filters)
-    netns = clean_word("".join(namespaces).partition("=")[2])
+    if topic is None:
+        raise UsageError("expected a topic")
+    match, netns = split_arguments([clean_word(word) for word in (*words[1:], *leading_namespaces)])
     has_own_command = topic.name in map(str, CountedThing)
-    if has_own_command and not netns and (not match or topic.name == CountedThing.SYSCTL):
+    if has_own_command and not netns and (not match or (topic.name == CountedThing.SYSCTL and _is_key(match))):
         return Command(CommandWord(topic.name), target, rest=match)  # open to guests
     params = {name: value for name, value in ((MATCH_PARAM, match), (NETNS_PARAM, netns)) if value}
     return Command(CommandWord.SHOW, target, params=params, rest=topic.name)
+
+
+def _is_key(match: str) -> bool:
+    return re.search(r"[\s=!,]", match) is None
 
 
 def _read_target(word: str, names: TypedNames) -> str:
@@ -110,10 +116,15 @@ def _read_target(word: str, names: TypedNames) -> str:
 
 def is_exact(command: Command, names: TypedNames) -> bool:
     """False if the filter is really the end of a sentence, as in "show web-1 routing table"."""
-    match = command.params.get(MATCH_PARAM, "").lower()
+    words = split_filter(command.params.get(MATCH_PARAM, "").lower())
+    if any("=" in word for word in words):
+        return True
     nouns = f"{_STATE_NOUNS}|address|addresses|history|{_STATUS_WORDS}|{_VERDICT_WORDS}".split("|")
-    is_noun = match in nouns or match.removesuffix("s") in nouns
-    return match in ("", "up") or not (is_noun or names.is_filler(match))
+    if len(words) > 1:
+        nouns += [*_NAMESPACE_WORDS, *EXCLUSIONS.difference(NEGATIONS), "no", "only"]
+    return not any(
+        word in nouns or word.removesuffix("s") in nouns or (word != "up" and names.is_filler(word)) for word in words
+    )
 
 
 def _list_topic_commands(target: str) -> list[str]:
@@ -205,21 +216,46 @@ def collect_show(sentence: Sentence) -> list[str]:
     if not topics:
         return [find_target(sentence)]
     topic, topic_token = topics[0]
-    namespaces = [value for value in sentence.values(Kind.PARAMETER) if value.startswith(f"{NETNS_PARAM}=")]
-    filters = []
-    for token in sentence.tokens:
-        is_name = token.kind in (Kind.UNKNOWN, Kind.NAME) or token.word in DAEMONS
-        if is_name and token.previous in ("pod", "container", "netns", "namespace") and TOPICS[topic].has_namespaces:
-            namespaces.append(f"{NETNS_PARAM}={token.text}")
-        elif match := _read_filter(token, topic_token):
-            filters.append(match)
-    return [find_target(sentence), topic, *map(quote_word, [*filters[-1:], *namespaces[:1]])]
+    return [find_target(sentence), topic, *map(quote_word, _collect_filter(sentence, TOPICS[topic], topic_token))]
 
 
-def _read_filter(token: Token, topic_token: Token) -> str:
+def _collect_filter(sentence: Sentence, topic: Topic, topic_token: Token) -> list[str]:
+    """The filter and the namespace. A negation applies to the next value, and to those that "or" or "and" adds."""
+    terms: list[tuple[str, ...]] = []
+    is_negated = is_last_negated = False
+    for token, following in zip_longest(sentence.tokens, sentence.tokens[1:]):
+        # In "all hosts except web-1", the negation belongs to the target.
+        is_negated = (is_negated or token.word in _NEGATING_WORDS) and not (token.kind is Kind.HOST and token.negated)
+        if topic.has_namespaces and _names_namespace(token, following):
+            value = f"{NETNS_PARAM}={token.text}"
+        else:
+            value = _read_filter(token, topic, topic_token, is_negated=is_negated)
+        if not value:
+            continue
+        is_alternative = token.previous in ("or", "and", "nor") and terms and "=" not in value + terms[-1][-1]
+        if is_alternative and (is_last_negated or not is_negated):
+            terms[-1] = (*terms[-1][:-1], f"{terms[-1][-1]},{value}")
+        else:
+            terms.append(("not", value) if is_negated else (value,))
+            is_last_negated = is_negated
+        is_negated = False
+    # A negation without a value is kept, so that the request is refused and not answered with the opposite.
+    return [word for term in dict.fromkeys(terms) for word in term] + ["not"] * is_negated
+
+
+def _names_namespace(token: Token, following: Token | None) -> bool:
+    """As in "pod shop" and "the green namespace"."""
+    is_name = token.kind in (Kind.UNKNOWN, Kind.NAME) or token.word in DAEMONS
+    precedes_noun = following is not None and following.word in _NAMESPACE_WORDS and token.previous in ("of", "in")
+    return is_name and token.word not in _NAMESPACE_WORDS and (token.previous in _NAMESPACE_WORDS or precedes_noun)
+
+
+def _read_filter(token: Token, topic: Topic, topic_token: Token, *, is_negated: bool) -> str:
     is_attribute = token.word == topic_token.previous or token.previous in ("for", "of", "by", "from", "chain", "table")
-    if token.kind in _VALUE_KINDS or (
-        token.kind is Kind.UNKNOWN and is_attribute and token.word not in ("active", "live")
-    ):
+    is_name = token.kind is Kind.UNKNOWN and token.word not in ("active", "live", *_NAMESPACE_WORDS, *_NEGATING_WORDS)
+    is_state = "state" in topic.fields and normalize_state(token.word) in topic.fields["state"].states
+    if token.kind in (*_VALUE_KINDS, Kind.PARAMETER) or (is_name and (is_attribute or is_negated)):
         return token.value
+    if is_state and (is_negated or token.previous in ("are", "is", "state")):
+        return token.word
     return next((_FILTER_BY_KEYWORD[word] for word in token.keywords if word in _FILTER_BY_KEYWORD), "")

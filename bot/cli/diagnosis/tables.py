@@ -19,6 +19,7 @@ from bot.cli.options import (
     run_coroutine,
 )
 from bot.cli.progress import show_progress
+from bot.core.errors import RequestError
 from bot.core.report import counts
 from bot.core.report.counts import (
     MATCH_PARAM,
@@ -30,6 +31,7 @@ from bot.core.report.counts import (
     CountsReport,
 )
 from bot.core.report.request import RunRequest
+from bot.core.report.show_request import split_arguments
 from bot.core.show import describe
 
 EXIT_USAGE = 2
@@ -45,7 +47,10 @@ def show(
     topic: Annotated[str, typer.Argument(metavar="[TOPIC]", help="Omit it to list the topics.")] = "",
     words: Annotated[
         list[str] | None,
-        typer.Argument(metavar="[FILTER] [netns=POD]", help="An address, port, process or name; a pod or container."),
+        typer.Argument(
+            metavar="[FILTER] [netns=POD]",
+            help="Addresses, ports, states, names or FIELD=VALUE, each optionally after `not`; a pod or container.",
+        ),
     ] = None,
     *,
     output: FormatOption = Format.TEXT,
@@ -57,16 +62,17 @@ def show(
     Examples:
       netdiag show node-3 routes
       netdiag show node-3 connections 5432 netns=web/shop
+      netdiag show node-3 connections process=nginx not established
       netdiag show role=web dns
     """
     if not topic:
         _print_topics()
         raise typer.Exit(EXIT_USAGE)
-    namespaces = [word.partition("=")[2] for word in words or () if word.startswith(f"{NETNS_PARAM}=")]
-    filters = [word for word in words or () if not word.startswith(f"{NETNS_PARAM}=")]
-    if len(filters) > 1 or len(namespaces) > 1 or "" in namespaces:
-        raise typer.BadParameter("give at most one filter and one netns=NAME")
-    print_counts(topic, target, output, "".join(filters), "".join(namespaces), inventory=inventory, state=state)
+    try:
+        match, netns = split_arguments(words or ())
+    except RequestError as error:
+        raise typer.BadParameter(str(error)) from None
+    print_counts(topic, target, output, match, netns, inventory=inventory, state=state)
 
 
 def _print_topics() -> None:

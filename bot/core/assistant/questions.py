@@ -76,7 +76,10 @@ class AskTopic(FrozenModel):
 
     target: Target
     topic: Name = Field(description="The topic, such as routes.")
-    filter: Parameter = Field(default="", description="An address, network, port, process or name.")
+    filter: Parameter = Field(
+        default="",
+        description="Addresses, networks, ports, states, names or FIELD=VALUE, each optionally after `not`.",
+    )
     netns: str = Field(default="", max_length=200, description="A pod, container or network namespace to look inside.")
 
 

@@ -100,6 +100,7 @@ def _describe_unit(unit: UnitState, *, with_age: bool) -> Row:
         "detail": ", ".join(filter(None, details)),
         "name": unit.name,
         "state": unit.state,
+        "substate": unit.detail,
     }
 
 
@@ -116,6 +117,7 @@ def _describe_container(container: Container) -> Row:
         "detail": "OOM-killed" if container.oom_killed else "",
         "name": container.label,
         "state": state,
+        "substate": container.state,
     }
 
 

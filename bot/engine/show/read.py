@@ -15,7 +15,7 @@ from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.ports.clock import Clock
 from bot.engine.show.tables import round_share
-from bot.engine.show.topic import Selection, Topic
+from bot.engine.show.topic import Topic
 from bot.engine.show.topics import TOPICS
 from bot.probes import netns as netns_probe
 from bot.probes._listings.ipvs import IpvsListing
@@ -54,7 +54,7 @@ class TopicReader:
             raise RequestError(f"a filter or a namespace's name has at most {MAX_FILTER_LENGTH} characters")
         if self.netns and not self.topic.has_namespaces:
             raise RequestError(f"{self.topic.name} covers the whole host: use the name as a filter, without netns=")
-        self.topic.check_filter(self.match)
+        self.topic.select(self.match)
 
     @property
     def clock(self) -> Clock:
@@ -70,7 +70,7 @@ class TopicReader:
         return visit
 
     async def _visit_topic(self, host: Host, netns_id: str = "") -> VisitResult:
-        probe = self.topic.bind_probe(self.topic.probe, Selection(self.match, netns_id))
+        probe = self.topic.bind_probe(self.topic.probe, self.topic.select(self.match, netns_id))
         return await self._run(host, [probe.name, *self.topic.more_probes], probe, _NAMESPACE_LABELS)
 
     async def _visit_namespace(self, host: Host) -> VisitResult:
@@ -87,7 +87,7 @@ class TopicReader:
 
     async def _fall_back(self, host: Host, reason: str) -> VisitResult:
         if (fallback := self.topic.fallback) and not self.netns:
-            return await self._run(host, fallback.probes, *fallback.list_variants(self.match))
+            return await self._run(host, fallback.probes, *fallback.list_variants(self.topic.select(self.match)))
         return Snapshot(host.name, self.clock.now(), 0.0, "", {self.topic.probe.name: Unknown(reason)})
 
     async def _run(self, host: Host, names: Sequence[str], *variants: Probe[Any]) -> VisitResult:
@@ -120,7 +120,7 @@ def count_host(
     topic = TOPICS[kind]
     gaps = [f"read without root: {sanitize_text(visit.not_root_reason, 300)}"] if visit.not_root_reason else []
     namespace = visit.facts(_SELECTED)
-    selection = Selection(match, namespace.id if isinstance(namespace, _SelectedNamespace) else "")
+    selection = topic.select(match, namespace.id if isinstance(namespace, _SelectedNamespace) else "")
     listing = visit.facts(topic.probe.name)
     if topic.combine and visit.outcomes.keys() >= set(topic.more_probes):
         listing = topic.combine(visit, selection)

@@ -5,16 +5,15 @@ from fnmatch import fnmatchcase
 from functools import partial
 from typing import Any
 
-from bot.core.hosts.endpoint import is_named, parse_service
 from bot.core.report.counts import CountedThing, Row, rank_row
-from bot.core.show.row_filter import filter_rows
+from bot.core.report.show_request import split_filter
+from bot.core.show.filter_terms import Term
+from bot.core.show.row_filter import select_rows
 from bot.core.text import format_first_names
 from bot.core.visit.probe import Probe
 from bot.engine.show.topic import Selection
 from bot.probes import sysctl_net
 from bot.probes._listings import ipvs, queues, sockets, sysctls
-
-_PORT_OR_NETWORK = re.compile(r":?[0-9]+|.+/[0-9]+")
 
 
 def round_share(share: float | None) -> float | None:
@@ -36,7 +35,7 @@ def list_sockets(listing: sockets.SocketListing, selection: Selection) -> list[R
         for holder in listing.holders
         if selection.includes(holder.netns)
     ]
-    return sorted(filter_rows(rows, selection.match), key=partial(rank_row, CountedThing.SOCKETS), reverse=True)
+    return sorted(selection.filter(rows), key=partial(rank_row, CountedThing.SOCKETS), reverse=True)
 
 
 def list_queues(listing: queues.QueueListing, selection: Selection) -> list[Row]:
@@ -52,26 +51,46 @@ def list_queues(listing: queues.QueueListing, selection: Selection) -> list[Row]
         for queue in listing.queues
         if selection.includes(queue.netns)
     ]
-    return sorted(filter_rows(rows, selection.match), key=partial(rank_row, CountedThing.QUEUES), reverse=True)
+    return sorted(selection.filter(rows), key=partial(rank_row, CountedThing.QUEUES), reverse=True)
 
 
-def require_readable_key(match: str) -> None:
-    sysctl_net.require_readable_key(_to_dotted(match))
+def _split_key(selection: Selection) -> tuple[str, list[Term]]:
+    """The key or pattern that decides which sysctls are read, and the other terms of the filter."""
+    words = split_filter(selection.match)
+    for term in selection.terms:
+        if term.field in ("", "key") and not term.is_negated and len(term.values) == 1:
+            # The name of an interface in a key is case-sensitive.
+            key = next((word for word in words if word.lower() == term.values[0]), term.values[0])
+            return _to_dotted(key), [other for other in selection.terms if other != term]
+    return "", selection.terms
+
+
+def require_readable_key(selection: Selection) -> None:
+    sysctl_net.require_readable_key(_split_key(selection)[0])
 
 
 def bind_sysctl_probe(_probe: Probe[Any], selection: Selection) -> Probe[Any]:
-    return sysctls.build_probe([_to_dotted(selection.match)] if selection.match else sysctl_net.KEYS)
+    key, _ = _split_key(selection)
+    return sysctls.build_probe([key] if key else sysctl_net.KEYS)
+
+
+def widen_sysctl_probe(selection: Selection) -> list[Probe[Any]]:
+    return [sysctl_net.widen_probe(_split_key(selection)[0])]
 
 
 def list_sysctls(listing: sysctls.SysctlListing, selection: Selection) -> list[Row]:
     """One row for each value of a key, with the namespaces that have it. The host's own value is first."""
     namespaces = [namespace for netns, namespace in listing.namespaces.items() if selection.includes(netns)]
-    all_keys = {key for namespace in namespaces for key in namespace.values}
-    keys = _select_keys(all_keys, _to_dotted(selection.match))
+    pattern, other_terms = _split_key(selection)
+    keys = _select_keys({key for namespace in namespaces for key in namespace.values}, pattern)
+    settings: list[Row] = [
+        {"key": key, "value": namespace.values[key], "place": namespace.label}
+        for namespace in namespaces
+        for key in keys & namespace.values.keys()
+    ]
     labels_by_value: dict[tuple[str, str], list[str]] = {}
-    for namespace in namespaces:
-        for key in keys & namespace.values.keys():
-            labels_by_value.setdefault((key, namespace.values[key]), []).append(namespace.label)
+    for row in select_rows(settings, other_terms, selection.fields):
+        labels_by_value.setdefault((str(row["key"]), str(row["value"])), []).append(str(row["place"]))
     return [
         {"key": key, "value": value, "place": format_first_names(labels, 3)}
         for (key, value), labels in sorted(labels_by_value.items(), key=lambda item: item[0][0])
@@ -96,25 +115,9 @@ def _to_dotted(key: str) -> str:
 def list_real_servers(listing: ipvs.IpvsListing, selection: Selection) -> list[Row]:
     no_server: dict[str, Any] = {"real_server": "none", "weight": 0, "active": 0, "inactive": 0, "forward": ""}
     rows: list[Row] = [
-        {"service": service.service, "place": service.place, **server}
+        {"service": service.service, "protocol": service.service.partition("/")[2], "place": service.place, **server}
         for service in sorted(listing.services, key=lambda service: (service.place, service.service))
         if selection.includes(service.netns)
         for server in [server.model_dump() for server in service.servers] or [no_server]
     ]
-    return [row for row in rows if _matches_names(selection.match, _list_names(row))]
-
-
-def _matches_names(match: str, names: tuple[str, str]) -> bool:
-    if parse_service(match):
-        return any(is_named(match, name) for name in names)
-    if _PORT_OR_NETWORK.fullmatch(match):
-        return bool(filter_rows([{"text": " ".join(names)}], match))
-    # The first parts of an address. 10.0.1 must not match 10.0.10.1.
-    start = re.compile(rf"\[?{re.escape(match)}(?:(?<![\da-f])|(?![\da-f]))", re.IGNORECASE)
-    return any(map(start.match, names))
-
-
-def _list_names(row: Row) -> tuple[str, str]:
-    """The virtual service and its real server, which has the same protocol."""
-    _, slash, protocol = str(row["service"]).partition("/")
-    return str(row["service"]), f"{row['real_server']}{slash}{protocol}"
+    return selection.filter(rows)

@@ -1,12 +1,14 @@
 """Defines a topic of `show`."""
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
 from bot.core.report.counts import Row
 from bot.core.show.compare import Identify
-from bot.core.show.row_filter import filter_rows, find_literal
+from bot.core.show.fields import TEXT_FIELDS, Fields
+from bot.core.show.filter_terms import Term, parse_filter
+from bot.core.show.row_filter import find_literal, select_rows
 from bot.core.visit.probe import Facts, Probe, Unknown
 from bot.core.visit.program import with_parameters
 from bot.core.visit.snapshot import Snapshot
@@ -20,6 +22,15 @@ class Selection:
 
     match: str = ""
     netns: str = ""
+    fields: Fields = field(default_factory=lambda: TEXT_FIELDS)
+
+    @property
+    def terms(self) -> list[Term]:
+        """Raises RequestError."""
+        return parse_filter(self.match, self.fields)
+
+    def filter(self, rows: Iterable[Row]) -> list[Row]:
+        return select_rows(rows, self.terms, self.fields)
 
     def includes(self, netns: str) -> bool:
         return self.netns in ("", netns)
@@ -31,15 +42,16 @@ class Fallback:
 
     probes: tuple[str, ...]
     read: Callable[[Snapshot], Listing | Unknown]
-    list_variants: Callable[[str], Sequence[Probe[Any]]] = lambda _match: ()
+    list_variants: Callable[[Selection], Sequence[Probe[Any]]] = lambda _selection: ()
 
 
 def _pass_selection(probe: Probe[Any], selection: Selection) -> Probe[Any]:
-    return with_parameters(probe, show_netns=selection.netns, show_text=find_literal(selection.match))
+    literal = find_literal(selection.match, selection.fields)
+    return with_parameters(probe, show_netns=selection.netns, show_text=literal)
 
 
 def _filter_listing(listing: RowListing, selection: Selection) -> list[Row]:
-    return filter_rows(listing.rows, selection.match)
+    return selection.filter(listing.rows)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -50,6 +62,8 @@ class Topic:
     about: str
     probe: Probe[Any]
     """Its facts are a `Listing`, unless `combine` makes one from them and those of the catalog's `more_probes`."""
+    fields: Fields = field(default_factory=lambda: TEXT_FIELDS)
+    """What a filter can name."""
     more_probes: tuple[str, ...] = ()
     combine: Callable[[Snapshot, Selection], Facts | Unknown] | None = None
     keywords: str = ""
@@ -61,11 +75,18 @@ class Topic:
     is_ordered: bool = False
     """Whether the same rows in another order are a difference."""
     has_namespaces: bool = True
-    check_filter: Callable[[str], None] = lambda _match: None
+    check_filter: Callable[[Selection], None] = lambda _selection: None
     """Raises RequestError."""
     bind_probe: Callable[[Probe[Any], Selection], Probe[Any]] = _pass_selection
     list_rows: Callable[[Any, Selection], list[Row]] = _filter_listing
     fallback: Fallback | None = None
+
+    def select(self, match: str, netns: str = "") -> Selection:
+        """Raises RequestError if the topic cannot be filtered in this way."""
+        selection = Selection(match, netns, self.fields)
+        parse_filter(match, self.fields)
+        self.check_filter(selection)
+        return selection
 
     @property
     def names(self) -> list[str]:

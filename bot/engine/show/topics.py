@@ -6,9 +6,9 @@ from bot.core.errors import RequestError, suggest_name
 from bot.core.show import identities
 from bot.core.text import sanitize_text
 from bot.engine.diagnosis.sysctl_settings import CONTEXT_PROBES
-from bot.engine.show import from_facts, partial_tables, tables
+from bot.engine.show import from_facts, partial_tables, tables, topic_fields
 from bot.engine.show.topic import Fallback, Topic
-from bot.probes import recent_logs, sysctl_net, unit_states
+from bot.probes import recent_logs, unit_states
 from bot.probes._listings import (
     connections,
     conntrack,
@@ -30,6 +30,7 @@ _TOPICS = (
         name="interfaces",
         about="Links with their state, MTU, errors and drops, and their addresses",
         probe=iproute.INTERFACES,
+        fields=topic_fields.INTERFACES,
         keywords="interface|link|nic|mtu|ip|address|addresses|mac|vlan|bond|bridge",
         commands=rf"{_IP} (?:a|addr|address|l|link){_LIST}|ifconfig(?: -a)?|netstat -i",
         identify=identities.identify_interface,
@@ -38,6 +39,7 @@ _TOPICS = (
         name="routes",
         about="Routes of all tables, and routing rules",
         probe=iproute.ROUTES,
+        fields=topic_fields.ROUTES,
         keywords="route|routing|policy-routing|gateway|default-route",
         commands=rf"{_IP} (?:r|ro|route|ru|rule)(?: get)?{_LIST}(?: table all)?|route -n|netstat -n?rn?",
         identify=identities.identify_route,
@@ -46,6 +48,7 @@ _TOPICS = (
         name="neighbors",
         about="ARP and NDP entries",
         probe=iproute.NEIGHBORS,
+        fields=topic_fields.NEIGHBORS,
         keywords="neighbor|neighbour|arp|ndp",
         commands=rf"{_IP} (?:n|neigh|neighbou?r){_LIST}|arp(?: -[ane]+)+",
         identify=identities.identify_neighbor,
@@ -54,6 +57,7 @@ _TOPICS = (
         name="firewall",
         about="Rules and sets of iptables (legacy and nft) and nftables, with packet counters",
         probe=firewall.PROBE,
+        fields=topic_fields.FIREWALL,
         keywords="iptables|ip6tables|nft|nftables|ruleset|ufw|firewalld|nat-rule",
         commands=r"ip6?tables(?:-legacy|-nft)?(?:-save(?: -c)?|(?= -))(?: -[nvxLS]+| --list| --line-numbers| -t \w+)*"
         r"|nft(?: -a)? list ruleset|ufw status|firewall-cmd --list-all",
@@ -64,6 +68,7 @@ _TOPICS = (
         name="connections",
         about="TCP and UDP sockets with their state, queues and process",
         probe=connections.PROBE,
+        fields=topic_fields.CONNECTIONS,
         keywords="connection|connected|ports",
         commands=r"(?:ss|netstat)(?: -[46aelnoptu]+)+|lsof -i",
     ),
@@ -71,6 +76,7 @@ _TOPICS = (
         name="conntrack",
         about="Conntrack entries with their NAT, and the size of the table",
         probe=conntrack.PROBE,
+        fields=topic_fields.CONNTRACK,
         keywords="connection-tracking|tracked-connection",
         commands=r"conntrack -[LC]|cat /proc/net/nf_conntrack",
     ),
@@ -78,6 +84,7 @@ _TOPICS = (
         name="dns",
         about="DNS servers, resolver settings and /etc/hosts",
         probe=dns.PROBE,
+        fields=topic_fields.DNS,
         keywords="nameserver|resolver|resolv.conf|search-domain|hosts-file",
         commands=r"(?:cat )?/etc/(?:resolv\.conf|hosts|nsswitch\.conf)|resolvectl(?: status| dns)?",
         identify=identities.identify_by_first_word,
@@ -86,6 +93,7 @@ _TOPICS = (
         name="sysctls",
         about="All net.* sysctls; first those that differ from the kernel's default or are set in a file",
         probe=sysctls.ONE_NAMESPACE,
+        fields=topic_fields.SYSCTLS,
         more_probes=CONTEXT_PROBES,
         combine=from_facts.combine_sysctls,
         keywords="non-default",
@@ -97,6 +105,7 @@ _TOPICS = (
         name="services",
         about="Service and socket units, and Docker and Podman containers; failed ones first",
         probe=unit_states.PROBE,
+        fields=topic_fields.SERVICES,
         more_probes=("container_states",),
         combine=from_facts.combine_services,
         keywords="units|containers|systemd",
@@ -108,6 +117,7 @@ _TOPICS = (
         name="logs",
         about="Network errors in recent logs and in the kernel log",
         probe=recent_logs.PROBE,
+        fields=topic_fields.LOGS,
         more_probes=("kernel_log",),
         combine=from_facts.combine_logs,
         keywords="log|journal|syslog|dmesg|kernel-log",
@@ -118,6 +128,7 @@ _TOPICS = (
         name="sockets",
         about="Socket counts of each process, and its file descriptor limit",
         probe=sockets.PROBE,
+        fields=topic_fields.SOCKETS,
         list_rows=tables.list_sockets,
         fallback=Fallback(("netns", "units", "socket_fds", "sockstat"), partial_tables.read_sockets),
     ),
@@ -125,25 +136,26 @@ _TOPICS = (
         name="queues",
         about="The accept queue of each TCP listener",
         probe=queues.PROBE,
+        fields=topic_fields.QUEUES,
         list_rows=tables.list_queues,
-        fallback=Fallback(("netns", "listen_queues"), partial_tables.read_queues, lambda _match: [EVERY_LISTENER]),
+        fallback=Fallback(("netns", "listen_queues"), partial_tables.read_queues, lambda _selection: [EVERY_LISTENER]),
     ),
     Topic(
         name="sysctl",
         about="The value of a sysctl on the host and in each pod and container",
         probe=sysctls.PROBE,
+        fields=topic_fields.SYSCTL,
         identify=identities.identify_sysctl,
         check_filter=tables.require_readable_key,
         bind_probe=tables.bind_sysctl_probe,
         list_rows=tables.list_sysctls,
-        fallback=Fallback(
-            ("netns", "sysctl_net"), partial_tables.read_sysctls, lambda key: [sysctl_net.widen_probe(key)]
-        ),
+        fallback=Fallback(("netns", "sysctl_net"), partial_tables.read_sysctls, tables.widen_sysctl_probe),
     ),
     Topic(
         name="ipvs-table",
         about="IPVS virtual services, real servers and timeouts",
         probe=ipvs.PROBE,
+        fields=topic_fields.IPVS_TABLE,
         identify=identities.identify_real_server,
         list_rows=tables.list_real_servers,
         fallback=Fallback(("netns", "ipvs"), partial_tables.read_ipvs),

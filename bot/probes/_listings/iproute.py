@@ -27,14 +27,24 @@ def _find_value(keyword: str, line: str) -> str | None:
 
 def _list_interfaces(parts: Parts) -> Iterator[Row]:
     links = re.sub(r"\n(?!\d+: )", " ", "\n".join(parts.get("links", ())))  # an alias can contain line breaks
+    state_by_name = {}
     for line in links.splitlines():
         link = LINK_ROW.fullmatch(line)
-        yield _describe_link(link) if link else {"kind": "other line", "section": "Interfaces", "text": line}
+        row = _describe_link(link) if link else {"kind": "other line", "section": "Interfaces", "text": line}
+        state_by_name[row.get("interface")] = row.get("state")
+        yield row
     for match in filter(None, map(ADDRESS_ROW.fullmatch, parts.get("addresses", ()))):
         name, address, peer, rest = match.groups(default="")
         flags = re.findall(r" (?:secondary|dynamic|temporary|deprecated|tentative|dadfailed)\b", rest)
         text = f"{name} {address}{peer}{''.join(flags)}"
-        yield {"kind": "address", "section": "Addresses", "text": text, "interface": name, "address": address}
+        yield {
+            "kind": "address",
+            "section": "Addresses",
+            "text": text,
+            "interface": name,
+            "address": address,
+            "link_state": state_by_name.get(name),
+        }
 
 
 def _describe_link(match: re.Match[str]) -> Row:

@@ -118,6 +118,8 @@ def test_a_pod_as_the_target_selects_its_namespace() -> None:
 def test_the_manual_lists_every_topic() -> None:
     page = (Path(__file__).parents[3] / "docs/reference/show.md").read_text("utf-8")
     assert [name for name in TOPICS if f"`{name}`" not in page] == []
+    rows = [f"| `{name}` | {', '.join(f'`{field}`' for field in topic.fields)} |" for name, topic in TOPICS.items()]
+    assert [row for row in rows if row not in page] == []
 
 
 def test_the_sysctls_of_an_interface_that_only_one_host_has_are_no_differences() -> None:
