@@ -8,6 +8,7 @@ import pytest
 
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.routing import format_route_key
+from bot.core.path.answer import PathHop
 from bot.core.report.leads import LeadKind, Relevance, build_lead, select_leads
 from bot.core.report.report import HostReport, Offer, Severity, Status
 from bot.core.report.show_request import ShowRequest
@@ -17,6 +18,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.leads import history
 from bot.engine.leads.finder import MAX_SEARCHED_HOSTS, LeadFinder, list_leads
+from bot.engine.leads.sysctls import choose_sysctl_probe
 from bot.probes import catalog
 from bot.probes._listings import sysctls
 from bot.probes.config_edits import ConfigEditsFacts
@@ -151,6 +153,23 @@ def test_an_address_without_its_subnet_route_is_a_lead(routes: dict[str, Any], e
         "netns": (NetnsFacts.model_construct(namespaces={"1": Namespace.model_construct(host=True)}),),
     }
     assert [lead.summary for lead in list_leads(Snapshot("web-1", NOW, 1, "", outcomes))] == expected
+
+
+@pytest.mark.parametrize(
+    ("scopes", "hop", "expected"),
+    [
+        ([], ("web-1", "host"), ""),
+        ([{"netns": "7"}, {"netns": "host"}, {"netns": "3"}, {}], ("web-1", "host"), "3 7"),
+        ([], ("web-2", "shop/cart"), ""),
+        ([], ("web-1", "shop/cart"), None),
+    ],
+)
+def test_sysctls_are_read_in_namespaces_with_a_finding_or_on_the_path(
+    scopes: list[dict[str, str]], hop: tuple[str, str], expected: str | None
+) -> None:
+    hops = [PathHop.model_construct(host=hop[0], namespace=hop[1])]
+    probe = choose_sysctl_probe("web-1", [make_finding(scope=scope) for scope in scopes], hops)
+    assert dict(probe.parameters).get("sysctl_namespaces") == expected
 
 
 def test_a_noisy_log_leaves_room_for_other_kinds() -> None:

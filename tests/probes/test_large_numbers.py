@@ -39,6 +39,8 @@ def fill(template: object, number: int) -> str:
 
 def program_of(case: Mapping[str, Any]) -> str:
     programs = [program for program in standalone_programs() if case["program"] in program]
+    # A program that extends another has all of its pieces.
+    programs = [program for program in programs if sum(other in program for other in programs) == 1]
     assert len(programs) == 1, f"{case['program']!r} is in {len(programs)} awk programs"
     return programs[0]
 

@@ -26,6 +26,7 @@ from bot.core.visit.unprivileged import LIMITS_PATH
 from bot.engine.diagnosis.check_access import SCRIPTS
 from bot.engine.diagnosis.observe import SUDO_RULE
 from bot.engine.show.topics import TOPIC_PROBES
+from bot.probes._listings.sysctls import SELECTED_NAMESPACES
 from bot.probes._shared.rp_filter_senders import SENDERS
 from bot.probes.failing_flows.follow_up import RARE_FAILURES
 from bot.probes.listen_queues import EVERY_LISTENER
@@ -68,7 +69,8 @@ def list_files(
         REINSTALL=REINSTALL_ADVICE,
     )
     scripts = {"hello": HELLO, "greet": 'echo "netdiag-hello $1"', "preflight": PREFLIGHT, **SCRIPTS}
-    all_probes = (*probes.catalog().values(), *TOPIC_PROBES, EVERY_LISTENER, RARE_FAILURES, SENDERS, widen_probe(""))
+    variants = (EVERY_LISTENER, RARE_FAILURES, SELECTED_NAMESPACES, SENDERS, widen_probe(""))
+    all_probes = (*probes.catalog().values(), *TOPIC_PROBES, *variants)
     library = list_library_files(layout)
     targets_script = read_script(requests.__name__, "targets.sh")
     return {

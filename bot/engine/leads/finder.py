@@ -13,13 +13,13 @@ from bot.core.report.order import root_causes
 from bot.core.report.report import HostReport, Report, Role, Severity
 from bot.core.report.show_request import ShowRequest
 from bot.core.trends.drift import REPORT_DURATION
-from bot.core.visit.probe import PartialFacts, Unknown
+from bot.core.visit.probe import PartialFacts, Probe, Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.observe import QUICK_WINDOW_SECONDS, Observer
 from bot.engine.diagnosis.sysctl_settings import CONTEXT_PROBES
 from bot.engine.leads import history, services, traffic
 from bot.engine.leads.causes import choose_minimums, find_explanation, is_partial
-from bot.engine.leads.sysctls import find_sysctl_leads
+from bot.engine.leads.sysctls import choose_sysctl_probe, find_sysctl_leads
 from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
 from bot.engine.trends.config_history import load_changes
 from bot.engine.trends.load_history import host_roles
@@ -65,6 +65,14 @@ def list_leads(snapshot: Snapshot) -> list[Lead]:
     return [lead for find in _SOURCES for lead in find(snapshot)]
 
 
+@dataclass(frozen=True, slots=True)
+class _Plan:
+    """The probes to run on one host."""
+
+    probes: Sequence[str]
+    sysctl_probe: Probe[sysctls.SysctlListing]
+
+
 @dataclass(slots=True)
 class _Search:
     """The leads of one host, and why some sources could not be read."""
@@ -88,7 +96,14 @@ class LeadFinder:
         """`known_leads` are those of the diagnosis's own visits, by host. `traces` are by finding."""
         started = self.observer.clock.now()
         minimums = choose_minimums(report, traces)
-        searches = await self._search_hosts({name: _choose_probes(minimum) for name, minimum in minimums.items()})
+        hops = [hop for trace in traces.values() for hop in trace.hops]
+        findings = {host.host: host.findings for host in report.hosts}
+        searches = await self._search_hosts(
+            {
+                name: _Plan(_choose_probes(minimum), choose_sysctl_probe(name, findings[name], hops))
+                for name, minimum in minimums.items()
+            }
+        )
         hosts = []
         for host in report.hosts:
             if host.host not in minimums:
@@ -114,7 +129,9 @@ class LeadFinder:
             hops, minimum = list(report.hops), Relevance.LOW
         names = [name for name in dict.fromkeys(hop.host for hop in hops) if name not in report.failures]
         probes = _choose_probes(minimum) + (tuple(_TRAFFIC_PROBES) if minimum is Relevance.LOW else ())
-        searches = await self._search_hosts(dict.fromkeys(names, probes))
+        searches = await self._search_hosts(
+            {name: _Plan(probes, choose_sysctl_probe(name, (), hops)) for name in names}
+        )
         leads = [*report.leads, *(lead for search in searches.values() for lead in search.leads)]
         unread = tuple(f"{name}: {reason}" for name, search in searches.items() for reason in search.unread)
         seconds = self._add_elapsed(report.seconds, started)
@@ -125,27 +142,27 @@ class LeadFinder:
     def _add_elapsed(self, seconds: float, started: datetime) -> float:
         return round(seconds + (self.observer.clock.now() - started).total_seconds(), 3)
 
-    async def _search_hosts(self, probes_by_host: Mapping[str, Sequence[str]]) -> Mapping[str, _Search]:
-        searched_names = list(probes_by_host)[:MAX_SEARCHED_HOSTS]
+    async def _search_hosts(self, plans: Mapping[str, _Plan]) -> Mapping[str, _Search]:
+        searched_names = list(plans)[:MAX_SEARCHED_HOSTS]
         results = await asyncio.gather(
-            *(self._search_host(self.inventory.hosts[name], probes_by_host[name]) for name in searched_names)
+            *(self._search_host(self.inventory.hosts[name], plans[name]) for name in searched_names)
         )
         skipped = _Search(unread=[f"units, logs, sysctls and history (limited to {MAX_SEARCHED_HOSTS} hosts)"])
-        return dict.fromkeys(probes_by_host, skipped) | dict(zip(searched_names, results, strict=True))
+        return dict.fromkeys(plans, skipped) | dict(zip(searched_names, results, strict=True))
 
-    async def _search_host(self, host: Host, probes: Sequence[str]) -> _Search:
+    async def _search_host(self, host: Host, plan: _Plan) -> _Search:
         search = _Search()
         if host.transport is not Transport.REPLAY:  # a recording has only the probes of a diagnosis
-            search = await self._visit(host, probes)
+            search = await self._visit(host, plan)
         try:
             search.leads = await self._add_history(host.name, search.leads)
         except StoreUnavailable:
             search.unread.append("recent changes and peers (the store is unavailable)")
         return search
 
-    async def _visit(self, host: Host, probes: Sequence[str]) -> _Search:
-        window = _PATH_WINDOW_SECONDS if "tcp_ext" in probes else QUICK_WINDOW_SECONDS
-        visit = await self.observer.visit_with(host, probes, variant=sysctls.build_probe(["*"]), window=window)
+    async def _visit(self, host: Host, plan: _Plan) -> _Search:
+        window = _PATH_WINDOW_SECONDS if "tcp_ext" in plan.probes else QUICK_WINDOW_SECONDS
+        visit = await self.observer.visit_with(host, plan.probes, variant=plan.sysctl_probe, window=window)
         if isinstance(visit, HostFailure):
             return _Search(unread=[f"units, logs and sysctls ({visit.reason})"])
         return _Search(list_leads(visit), _list_unread(visit))

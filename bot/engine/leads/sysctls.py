@@ -1,12 +1,16 @@
 """Finds the sysctls that differ from the kernel's default in a way that is not routine."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
+from bot.core.path.answer import PathHop
 from bot.core.report.leads import Lead, LeadKind, Relevance, build_lead
+from bot.core.report.report import Finding
 from bot.core.report.show_request import ShowRequest
 from bot.core.sysctl_key import find_interface
+from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.sysctl_settings import SysctlSetting, list_settings
+from bot.engine.path.owners import HOST_NAMESPACE
 from bot.probes._listings import sysctls
 
 _ROUTINE = frozenset({
@@ -33,6 +37,20 @@ _ROUTINE_MINIMUM = {
     "udp_wmem_min": 4096, "unres_qlen_bytes": 65_536, "wmem_default": 131_072, "wmem_max": 131_072,
 }  # fmt: skip
 """Limits and timeouts are routinely tuned to this value or above. For a range, it is the width."""
+
+
+def choose_sysctl_probe(
+    host: str, findings: Iterable[Finding], hops: Iterable[PathHop]
+) -> Probe[sysctls.SysctlListing]:
+    """Read the host's own namespace and those with a finding.
+
+    A container on a traced path may be the cause without having a finding. A hop has no namespace id, so all are read.
+    """
+    own_hops = [hop for hop in hops if hop.host == host]
+    if any(hop.namespace != HOST_NAMESPACE for hop in own_hops):
+        return sysctls.build_probe(["*"])
+    all_findings = (*findings, *(finding for hop in own_hops for finding in hop.details))
+    return sysctls.select_namespaces(str(finding.scope.get("netns", "")) for finding in all_findings)
 
 
 def find_sysctl_leads(snapshot: Snapshot) -> Iterator[Lead]:

@@ -14,8 +14,9 @@ from bot.probes.netns import NetnsFacts, get_namespaces
 TIMEOUT_SECONDS = 60.0
 MAX_BYTES = 16 * 1024 * 1024
 
+CHOOSE_NAMESPACES = read_script(__name__, "choose_namespaces.awk")
 _FUNCTIONS = require_tools("awk", "find", "grep", "ls", "xargs") + read_script(
-    __name__, "namespaces.sh", CHOOSE_NAMESPACES=read_script(__name__, "choose_namespaces.awk")
+    __name__, "namespaces.sh", CHOOSE_NAMESPACES=CHOOSE_NAMESPACES
 )
 _HEADER = re.compile(r"in (\d{1,20}) (\S{1,300})")
 _UNREAD_PREFIX = "unread "

@@ -2,13 +2,14 @@
 
 import re
 from collections.abc import Iterable, Sequence
+from shlex import quote
 
 from bot.core.report.counts import Row
 from bot.core.visit.probe import Facts, JoinedFacts, Probe, Reading
 from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
-from bot.probes._listings.namespaces import Listing, define_probe, split_namespaces
+from bot.probes._listings.namespaces import CHOOSE_NAMESPACES, Listing, define_probe, split_namespaces
 from bot.probes._listings.rows import Parts, define_row_probe
 from bot.probes.sysctl_net import parse_setting
 
@@ -39,6 +40,12 @@ def build_probe(patterns: Iterable[str], *, only_writable: bool = False) -> Prob
     return with_parameters(PROBE, sysctl_patterns=" ".join(globs), sysctl_only_writable=int(only_writable))
 
 
+def select_namespaces(ids: Iterable[str]) -> Probe[SysctlListing]:
+    """A probe that reads every key, but only on the host and in these namespaces. Each costs the host 20 ms."""
+    selected_ids = sorted({netns for netns in ids if netns.isascii() and netns.isdecimal()})
+    return with_parameters(SELECTED_NAMESPACES, sysctl_patterns="*", sysctl_namespaces=" ".join(selected_ids))
+
+
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SysctlListing:
     """Raises ParseError."""
     output = split_namespaces(readings[-1].text, other_facts)
@@ -61,10 +68,20 @@ def _list_rows(parts: Parts) -> list[Row]:
 
 
 ONE_NAMESPACE = define_row_probe("own_sysctls", UNPRIVILEGED + read_script(__name__, "own_sysctls.sh"), _list_rows)
+_SCRIPT = UNPRIVILEGED + read_script(__name__, "sysctls.sh")
+_KEEP_SELECTED = read_script(__name__, "keep_selected_namespaces.awk")
 PROBE = define_probe(
     "all_sysctls",
     "Which value does this sysctl have in each namespace?",
-    UNPRIVILEGED + read_script(__name__, "sysctls.sh"),
+    _SCRIPT,
     parse,
     SysctlListing,
 )
+SELECTED_NAMESPACES = define_probe(
+    PROBE.name,
+    PROBE.question,
+    f"CHOOSE_NAMESPACES={quote(_KEEP_SELECTED + CHOOSE_NAMESPACES)}\n{_SCRIPT}",
+    parse,
+    SysctlListing,
+)
+"""A gate of an earlier release runs `PROBE` in its place."""

@@ -15,6 +15,7 @@ from bot.engine.diagnosis.observe import Observer
 from bot.engine.ports.hosts import ProgramOutput
 from bot.engine.show.read import TopicReader, count_host
 from bot.engine.show.topics import TOPICS
+from bot.probes._listings import sysctls
 from tests.fakes.gate import GateHost, install_released_gate
 
 pytestmark = pytest.mark.needs("namespaces", "git", "ip", "ss")
@@ -74,6 +75,13 @@ async def test_a_path_trace_gets_the_facts_of_its_probes(gate):
     bound = {name: bind_flow(PROBES[name], flow) for name in names}
     snapshot = await Observer(GateShell(gate), SystemClock(), {**PROBES, **bound}).quick_visit(HOST, names)
     assert list_failures(snapshot) == {}
+
+
+@pytest.mark.parametrize("release", ["0.4.0"], indirect=True)
+async def test_leads_get_the_sysctls(gate):
+    snapshot = await Observer(GateShell(gate), SystemClock(), PROBES).run_probe(HOST, sysctls.select_namespaces([]))
+    (namespace,) = snapshot.facts("all_sysctls").namespaces.values()
+    assert "net.core.somaxconn" in namespace.values
 
 
 async def test_a_variant_is_not_replaced_by_the_ordinary_probe(gate):

@@ -12,6 +12,7 @@ from bot.app.system import SystemClock
 from bot.core.gate.requests import probe_file_name
 from bot.core.hosts.host import Host
 from bot.core.report.counts import CountedThing
+from bot.core.visit.probe import Probe
 from bot.core.visit.shell import MAX_NETNS
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.show.topics import TOPICS
@@ -126,3 +127,20 @@ async def test_read_only_keys_can_be_left_out() -> None:
     keys = {key for namespace in visit.facts(probe.name).namespaces.values() for key in namespace.values}
     assert "net.ipv4.tcp_congestion_control" in keys
     assert "net.ipv4.tcp_available_congestion_control" not in keys
+
+
+@pytest.mark.parametrize("tools", TOOLS)
+@pytest.mark.parametrize("uses_gate", [False, True])
+async def test_leads_read_sysctls_only_in_the_selected_namespaces(tmp_path: Path, tools: str, uses_gate: bool) -> None:
+    host = Host(name="web-1", address="127.0.0.1", gate=uses_gate)
+    with generate_host(107, tools=TOOLS[tools]) as generated:
+        shell = replace(generated, gate=GateHost(tmp_path) if uses_gate else None)
+        observer = Observer(shell, SystemClock(), probes.catalog())
+
+        async def list_namespaces(probe: Probe[sysctls.SysctlListing]) -> list[str]:
+            return list((await observer.run_probe(host, probe)).facts(probe.name).namespaces)
+
+        own, container, *others = await list_namespaces(sysctls.build_probe(["somaxconn"]))
+        assert others
+        assert await list_namespaces(sysctls.select_namespaces([])) == [own]
+        assert await list_namespaces(sysctls.select_namespaces([container])) == [own, container]
