@@ -30,15 +30,21 @@ def show_hosts_done(label: str) -> Iterator[Callable[[int, int, str], None]]:
 
 class _ProgressWithHops(Progress):
     hops: Sequence[str] = ()
+    verdict: RenderableType | None = None
 
     def get_renderables(self) -> Iterator[RenderableType]:
+        if self.verdict is not None:
+            yield self.verdict
         yield from super().get_renderables()
         yield from (Text(f"  {hop}", "dim") for hop in self.hops)
 
 
 @contextmanager
-def show_progress() -> Iterator[Callable[[RunProgress], None]]:
-    """Show the progress of a run on standard error, if that is a terminal. Yields the function that updates it."""
+def show_progress(*, is_text: bool = False) -> Iterator[Callable[[RunProgress], None]]:
+    """Show the progress of a run on standard error, if that is a terminal. Yields the function that updates it.
+
+    An early verdict is part of the progress. Without a terminal it precedes the report, if that `is_text`.
+    """
     columns = (
         SpinnerColumn(),
         TextColumn("{task.description}", markup=False),
@@ -57,6 +63,12 @@ def show_progress() -> Iterator[Callable[[RunProgress], None]]:
 
         def update(step: RunProgress) -> None:
             bar.hops = step.hops or ()
+            if step.verdict is not None:
+                from bot.cli.views.early_verdict import render_early_verdict  # noqa: PLC0415 - loads the report's models
+
+                bar.verdict = render_early_verdict(step.verdict)
+                if is_text and bar.disable:
+                    terminal.stdout().print(bar.verdict, Text(f"{step.message}…\n", style="dim"), crop=False)
             bar.update(task, completed=step.done, total=step.total, description=step.message)
 
         yield update

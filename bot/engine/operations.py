@@ -52,10 +52,12 @@ from bot.engine.change.request import list_targets
 from bot.engine.change.service import ChangeService
 from bot.engine.compute import MAX_INLINE_ROWS, compute, is_large_visit
 from bot.engine.diagnosis.compare import add_stored_events
+from bot.engine.diagnosis.early_verdict import EarlyVerdict
 from bot.engine.diagnosis.longer_visit import WINDOW_FACTOR
 from bot.engine.diagnosis.observe import HostReader, Observer, visit_hosts
 from bot.engine.diagnosis.pods import PODS_PROBES, build_pods_table
 from bot.engine.diagnosis.run import (
+    PlannedRun,
     build_report,
     host_key_events,
     new_run_id,
@@ -185,27 +187,35 @@ class OperationsService:
         )
         # Fixes are proposed last, because a finding may turn out to be the symptom of a cause on another host.
         host_reports = exclude_expected_findings(plan, path_reader.link_causes(host_reports), silences, now)
-        host_reports = await asyncio.gather(*map(propose, plan.hosts, host_reports))
+        early_verdict = EarlyVerdict(plan, on_progress)
+        get_verdict = partial(build_report, plan, host_reports, self.clock.now())
+        with early_verdict.report_if_slow(get_verdict, "preparing fixes"):
+            host_reports = await asyncio.gather(*map(propose, plan.hosts, host_reports))
         report = build_report(plan, host_reports, self.clock.now())
         unlogged = await record_run(self.store, request, report)
-        if self.fault_history is not None:
-            await self.fault_history.record_result(plan, report)
-            with suppress(StoreUnavailable):
-                still_open = await read_still_open(
-                    self.fault_history.history, self.store, host_reports, checked_scope(plan)
-                )
-                reports_with_events = await add_stored_events(
-                    self.fault_history.history, host_reports, self.clock.now()
-                )
-                reports_with_events = tuple(exclude_expected_findings(plan, reports_with_events, silences, now))
-                report = build_report(plan, reports_with_events, self.clock.now()).model_copy(
-                    update={"still_open": still_open}
-                )
+        report = await self._record_result(plan, report, silences, now)
         if request.with_leads:
-            report = await pinned_service._lead_finder.add_to_report(report, leads, path_reader.index_reports())
+            with early_verdict.report_if_slow(report.model_copy, "looking for leads"):
+                report = await pinned_service._lead_finder.add_to_report(report, leads, path_reader.index_reports())
         report = report.model_copy(update={"unlogged": unlogged})
         # Quoted lines are added last, so that nothing that is stored or posted has them.
         return add_quoted_lines(report, quotes) if request.quote_logs else report
+
+    async def _record_result(
+        self, plan: PlannedRun, report: Report, silences: Sequence[Silence], now: datetime
+    ) -> Report:
+        """Store the result in the history, and add the open findings and recent events that the history has."""
+        if self.fault_history is None:
+            return report
+        await self.fault_history.record_result(plan, report)
+        history = self.fault_history.history
+        try:
+            still_open = await read_still_open(history, self.store, report.hosts, checked_scope(plan))
+            hosts_with_events = await add_stored_events(history, report.hosts, self.clock.now())
+        except StoreUnavailable:
+            return report
+        hosts = exclude_expected_findings(plan, hosts_with_events, silences, now)
+        return build_report(plan, hosts, self.clock.now()).model_copy(update={"still_open": still_open})
 
     async def _watch(self, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> Report:
         hosts = select_hosts(self.inventory, await self._resolve_target(request.target))

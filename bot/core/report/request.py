@@ -3,8 +3,12 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
+from typing import TYPE_CHECKING
 
 from bot.core.people import Actor
+
+if TYPE_CHECKING:  # a terminal run starts its visits before the report's models are loaded
+    from bot.core.report.report import Report
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,3 +47,5 @@ class RunProgress:
     """For a path trace, one line for each hop found so far. `done` and `total` then count its phases."""
     is_watch: bool = False
     """Whether this is a watch. `done` and `total` then count seconds."""
+    verdict: "Report | None" = None
+    """The report so far, if its verdict is final but proposals or leads are slow. `message` then names that work."""

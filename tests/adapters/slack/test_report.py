@@ -145,6 +145,7 @@ def test_nothing_that_a_host_prints_becomes_markup(text: str) -> None:
     messages = [
         *render_all_messages(report),
         render.run_progress_message(text, f"slack:T1:{text}", RunProgress("r", 1, 2, text), name=text),
+        render.run_progress_message(text, text, RunProgress("r", 1, 1, "preparing fixes", verdict=report)),
         render.failure_message(text, text, text),
         talk.short_answer(text, text),
         talk.list_playbooks({text: text}),
@@ -292,6 +293,18 @@ def test_progress_message_estimates_the_duration_and_mentions_nobody() -> None:
     assert message_text(later) == "Checking node-3… 3 of 12 hosts have answered. Cancel"
     for message in (first, later, render.failure_message(*request_args, "x" * 900)):
         assert notification_problems(message) == []
+
+
+@pytest.mark.parametrize(
+    ("reported_host", "start"),
+    [(make_faulty_host(), "node-3: nginx is dropping about 40 connections/s"), (host(), "node-3 is healthy.")],
+)
+def test_an_early_verdict_replaces_the_progress_and_names_no_next_step(reported_host: HostReport, start: str) -> None:
+    progress = RunProgress("r", 1, 1, "looking for leads", verdict=make_report(reported_host))
+    text = message_text(render.run_progress_message("/netdiag node-3", "slack:T0LOCAL:U0ALICE", progress))
+    assert text.startswith(start)
+    assert text.endswith("Looking for leads…")
+    assert "Manual steps" not in text
 
 
 # --- the evidence -----------------------------------------------------------------------------------------------------

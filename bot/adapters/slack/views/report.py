@@ -26,7 +26,13 @@ from bot.adapters.slack.views.change_card import RUN_AGAIN
 from bot.adapters.slack.views.expected import build_expected_lines, expected_button
 from bot.adapters.slack.views.leads import build_lead_blocks
 from bot.adapters.slack.views.show_button import build_show_button
-from bot.adapters.slack.views.verdict import format_heading, name_hosts, step_lines, unknown_block
+from bot.adapters.slack.views.verdict import (
+    early_verdict_message,
+    format_heading,
+    name_hosts,
+    step_lines,
+    unknown_block,
+)
 from bot.adapters.slack.views.watch import watch_progress_message
 from bot.core.report.coverage import describe_subjects, is_healthy, suggest_trace
 from bot.core.report.order import list_top_leads, list_unread_lead_sources
@@ -60,6 +66,9 @@ def run_progress_message(
     subject = sanitize_text(command.partition(" ")[2] or command, 200)
     if step is not None and step.is_watch:
         return watch_progress_message(subject, step)
+    if step is not None and step.verdict is not None:
+        footer = [context_block(f"{step.message.capitalize()}…")]
+        return early_verdict_message(build_verdict(step.verdict), footer)
     if name:
         requester_suffix = f" for {name}"
     elif requester and not requester.startswith("slack:"):

@@ -66,6 +66,15 @@ def verdict_message(verdict: Verdict, footer: Sequence[Block] = (), since: Event
     return Message(message.text, (header_block(heading), lead, *other_blocks))
 
 
+def early_verdict_message(verdict: Verdict, footer: Sequence[Block]) -> Message:
+    """The impact and the causes, without a next step: it is not known yet whether there will be a fix."""
+    if not verdict.causes:
+        return verdict_message(verdict, footer)
+    causes = _merge_duplicates((cause, NextStep()) for cause in verdict.causes)
+    headline, text, blocks = _open_blocks(verdict, causes, (), NO_EVENTS)
+    return Message(text, (header_block(headline), *blocks, *footer))
+
+
 def _find_recovered_hosts(verdict: Verdict, since: EventsSinceDiagnosis) -> tuple[list[str], list[str]]:
     """The hosts whose findings are all gone, and those where only the causes on other hosts are known to be."""
     resolved_causes = {key for cause in verdict.causes for key in find_resolved_keys(cause, since)}
