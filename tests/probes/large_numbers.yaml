@@ -23,6 +23,9 @@
 - {program: '"espinudp"', vars: {most: 9}, input: "src a dst b\\ reqid <N> encap type espinudp sport 1 dport 4500 addr c", output: esp b 4500}
 - {program: 'print "gateway", gateways', vars: {table: input}, input: "eth0 00000000 0100000A 0003 0 <N> 0 00000000", output: gateway 0100000A eth0}
 
+# Uploads
+- {program: 'NR <= known', vars: {known: 1}, input: "a <N>\n@1 1\n@@@<N>", output: "a <N>\n@<N>"}
+
 # Actions
 - {program: 'print "some"', input: "Recv-Q Send-Q\n<N> <N> a:1 b:2", output: some}
 - {program: '/sk:[^ ]*/', input: "Recv-Q\n<N> 0 a:1 b:2 ino:<N> sk:<N>", output: "a:1 b:2 sk:<N>"}
@@ -311,6 +314,10 @@
 - program: 'print own, "self"'
   input: "self <N>\n9 <N+1>\n7 <N+1>\n1 2 0:4 net:[<N+2>] /run/netns/a rw"
   output: "<N> self\n<N+1> /proc/7/ns/net\n<N+2> /run/netns/a"
+- program: 'selected = " "'
+  env: {sysctl_namespaces: <N+1>}
+  input: "self <N>\n7 <N+1>\n8 <N+3>\n1 2 0:4 net:[<N+2>] /run/netns/a rw"
+  output: "<N> self\n<N+1> /proc/7/ns/net"
 - {program: '%-32s%.20s', input: "7 <N> pipe:[5]", output: "/proc/7/fd pipe:[5]"}
 - {program: '"/limits", "/proc/"', input: <N>, output: "/proc/<N>/stat /proc/<N>/limits /proc/<N>/cgroup"}
 - program: in_sockets

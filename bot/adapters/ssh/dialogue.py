@@ -3,11 +3,12 @@
 import asyncio
 import os
 from collections.abc import Callable
-from functools import lru_cache
 from math import inf
 from time import monotonic
 
-from bot.adapters.ssh.frame import OutputFrame, wrap_program, wrap_upload
+from bot.adapters.ssh.frame import BULK_MIN_BYTES, OutputFrame, wrap_program
+from bot.adapters.ssh.packing import CAN_UNPACK
+from bot.adapters.ssh.program_cache import ProgramCache
 from bot.adapters.ssh.sudo import CONFINEMENT, SudoRefusal, explain_confinement
 from bot.core.gate.requests import PROTOCOL_VERSION, format_script_request
 from bot.core.text import sanitize_text
@@ -21,27 +22,25 @@ _MAX_STDERR_BYTES = 1_048_576
 # `cd /` keeps no file system busy. System tools are often only on root's PATH.
 _SETUP = b"cd /; PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin; export PATH\n"
 HELLO = 'id -u; echo "${BASH_VERSION:+$(command -v head)}"\n' + CONFINEMENT
-_BULK_MIN_BYTES = 2048
-"""Programs of this many bytes or more are read by head(1) if the shell reads byte by byte."""
 _MAX_BANNER_BYTES = 65_536
 """Bytes that a login shell may print before `sh` starts, from a .bashrc for example."""
-_CACHE_VARIABLES = ("kept_1", "kept_2", "kept_3")
-"""Shell variables that cache the reusable parts of programs."""
 _MAX_CACHE_MARKER_OFFSET = 4096
 """The reusable part of a program starts within this many characters."""
 
 
-@lru_cache(maxsize=16)
-def _intern(text: str) -> str:
-    """Intern the text, because thousands of shells cache the same one."""
-    return text
+def _find_reusable_part(program: str) -> int:
+    return program.find(CACHE_MARKER, 0, _MAX_CACHE_MARKER_OFFSET)
 
 
 class ShellDialogue:
-    """Runs one program at a time. The shell is unusable after unexpected output, and once it has exited."""
+    """Runs one program at a time. The shell is unusable after unexpected output, and once it has exited.
 
-    def __init__(self, *, gate: bool = False) -> None:
+    Without `packs`, programs are never compressed, which only costs time on a local pipe.
+    """
+
+    def __init__(self, *, gate: bool = False, packs: bool = True) -> None:
         self._gate = gate
+        self._packs = packs
         self.ended = False
         self.has_stray_output = False
         self.sent = False
@@ -56,8 +55,7 @@ class ShellDialogue:
         """The time of the next call of `check`. Deadlines after it need no timer yet."""
         self._last_output_at = 0.0
         self._reads_byte_by_byte = False
-        self._text_by_variable: dict[str, str] = {}
-        """The contents of the shell's variables, least recently used first."""
+        self._cache = ProgramCache()
         self._frame: OutputFrame | None = None
         self._stderr = bytearray()
         self._stderr_bytes = 0
@@ -103,7 +101,7 @@ class ShellDialogue:
     async def handshake(self, write: Callable[[bytes], None]) -> int | None:
         """The user id that the new shell runs as, or None if no working shell answers."""
         preamble = b"" if self._gate else _SETUP
-        program = format_script_request("hello") if self._gate else HELLO
+        program = format_script_request("hello") if self._gate else f"{HELLO}\n{CAN_UNPACK}"
         frame = await self.run(
             lambda data: write(preamble + data), program, max_bytes=4096, banner_bytes=_MAX_BANNER_BYTES
         )
@@ -113,6 +111,7 @@ class ShellDialogue:
         head_path = lines[1] if len(lines) > 1 else b""
         self.confinement = explain_confinement(lines)
         self._reads_byte_by_byte = bool(head_path.strip())
+        self._cache = ProgramCache(packs=self._packs and b"unpacks" in lines, bulk=self._reads_byte_by_byte)
         return int(uid_text) if frame.status == 0 and uid_text.isdigit() else None
 
     async def run(
@@ -130,52 +129,39 @@ class ShellDialogue:
         Raises TimeoutError at the time `until`, and if the program prints nothing for `idle_timeout` seconds. Then, and
         if this call is cancelled, the dialogue is unusable: the program may still be running.
         """
+        frame = self._send(write, program, max_bytes, banner_bytes)
+        await self._receive(frame, until, idle_timeout)
+        if _find_reusable_part(program) >= 0 and self.usable and frame.status != 0 and not frame.stdout:
+            # The shell could not unpack the text, or has lost it. Such a program only reads, so it is safe to repeat.
+            self._cache = ProgramCache(bulk=self._reads_byte_by_byte)
+            frame = self._send(write, program, max_bytes, banner_bytes)
+            await self._receive(frame, until, idle_timeout)
+        return frame
+
+    def _send(self, write: Callable[[bytes], None], program: str, max_bytes: int, banner_bytes: int) -> OutputFrame:
         nonce = os.urandom(16).hex()
         self._frame = frame = OutputFrame(nonce, max_bytes, banner_bytes)
         self._stderr_bytes = 0
         self.sent = True
-        split_at = program.find(CACHE_MARKER, 0, _MAX_CACHE_MARKER_OFFSET)
-        reusable_part = _intern(program[split_at:]) if split_at >= 0 else ""
-        cache_variable = ""
-        self.uploaded = False
-        if reusable_part:
-            cache_variable = self._find_cached(reusable_part) or self._upload(write, reusable_part, nonce)
-            program = program[:split_at]
+        cache_variable, upload = "", b""
+        if (split_at := _find_reusable_part(program)) >= 0:
+            cache_variable, upload = self._cache.store(program[split_at:])
+            program = self._cache.format_guard(cache_variable) + program[:split_at]
+        self.uploaded = bool(upload)
         self.pending_size = len(program)
         if self._gate:
             write(f"{nonce}\t{PROTOCOL_VERSION}\t{program}\n".encode())
         else:
-            write(
-                wrap_program(
-                    program,
-                    nonce,
-                    bulk=self._reads_byte_by_byte and len(program) >= _BULK_MIN_BYTES,
-                    rest=cache_variable,
-                )
-            )
+            bulk = self._reads_byte_by_byte and len(program) >= BULK_MIN_BYTES
+            write(upload + wrap_program(program, nonce, bulk=bulk, rest=cache_variable))
+        return frame
+
+    async def _receive(self, frame: OutputFrame, until: float, idle_timeout: float) -> None:
         self._last_output_at = monotonic()
         while not (frame.finished or self.ended):
             await self._wait(until, self._last_output_at + (idle_timeout or inf))
         if frame.status is not None and not self.has_stray_output:
             self._frame = None
-        if frame.status == 0 and cache_variable and cache_variable not in self._text_by_variable:
-            self._text_by_variable[cache_variable] = reusable_part
-        return frame
-
-    def _find_cached(self, text: str) -> str:
-        name = next((name for name, cached in self._text_by_variable.items() if cached == text), "")
-        if name:
-            self._text_by_variable[name] = self._text_by_variable.pop(name)  # now the latest
-        return name
-
-    def _upload(self, write: Callable[[bytes], None], text: str, nonce: str) -> str:
-        """Store a text in the least recently used variable. It counts as cached once a program has run with it."""
-        if len(self._text_by_variable) == len(_CACHE_VARIABLES):
-            del self._text_by_variable[next(iter(self._text_by_variable))]
-        name = next(name for name in _CACHE_VARIABLES if name not in self._text_by_variable)
-        write(wrap_upload(name, text, nonce, bulk=self._reads_byte_by_byte and len(text) >= _BULK_MIN_BYTES))
-        self.uploaded = True
-        return name
 
     @property
     def partial_stdout(self) -> bytes:

@@ -9,6 +9,8 @@ after the last, too many bytes, no last line) makes the answer doubtful, and a d
 import re
 from enum import StrEnum
 
+BULK_MIN_BYTES = 2048
+"""Texts of this many bytes or more are read by head(1) if the shell reads byte by byte."""
 _STATUS_DIGITS = 3
 _PIECE_CHARACTERS = 32_768
 
@@ -37,7 +39,7 @@ def explain_unsendable_program(program: str) -> str | None:
 def wrap_program(program: str, nonce: str, *, bulk: bool = False, rest: str = "") -> bytes:
     """The input that runs `program`, followed by the text in the variable `rest`, between marks with `nonce`."""
     print_end_marker = f"printf '\\ne%s %s\\n' {nonce} \"$?\"\n"
-    if bulk:
+    if bulk and not rest:
         return wrap_text("program_", program, nonce, bulk=True) + wrap_program("", nonce, rest="program_")
     variable_reference = f'"${{{rest}:?}}"' if rest else ""
     return (
@@ -49,13 +51,14 @@ def wrap_text(name: str, text: str, nonce: str, *, bulk: bool = False) -> bytes:
     """The input that makes the shell keep a part of a program in a variable. It stays empty if not all of it arrives.
 
     With `bulk`, head(1) reads the text from the pipe in one piece: bash reads its input byte by byte, which costs a
-    host more than the whole visit.
+    host more than the whole visit. If head fails, the shell exits instead of reading the text as commands.
+    Bytes that are not UTF-8 are given as surrogates.
     """
     if not bulk:
-        return f"{name}={_quote(text)}\n".encode()
-    payload = f"{text}\n#{nonce}".encode()
+        return f"{name}={_quote(text)}\n".encode(errors="surrogateescape")
+    payload = f"{text}\n#{nonce}".encode(errors="surrogateescape")
     check = f'\ncase ${name} in *"#{nonce}") ;; *) {name}= ;; esac\n'
-    return f"{name}=$(head -c {len(payload)})\n".encode() + payload + check.encode()
+    return f"{name}=$(head -c {len(payload)}) || exit\n".encode() + payload + check.encode()
 
 
 def wrap_upload(name: str, text: str, nonce: str, *, bulk: bool = False) -> bytes:

@@ -13,6 +13,7 @@ from bot.core.change.change import Argv, Change, CompareMode, HostCheck, Plan
 from bot.core.change.host_functions import FUNCTIONS, compose_functions
 from bot.core.change.host_mains import APPLY, AUTO_ROLLBACK, CONFIRM, INQUIRE, PRECHECK
 from bot.core.change.host_tools import ROLLBACK_TOOL
+from bot.core.visit.program import CACHE_MARKER
 
 MAX_SKEW_SECONDS = 30
 """Maximum difference in seconds between the host's clock and the bot's. With more, the host refuses."""
@@ -71,9 +72,8 @@ def compose_apply_program(change: Change, *, nonce: str, now: int, layout: HostL
 
 def compose_precheck_program(change: Change, *, nonce: str, layout: HostLayout = DEFAULT_LAYOUT) -> str:
     """The read-only program that reports whether the preconditions of `change` hold now."""
-    return _compose_program(
-        change, nonce, layout, _define_check_function("PRE", "pre", change.plan.precondition), PRECHECK
-    )
+    checks = _define_check_function("PRE", "pre", change.plan.precondition)
+    return _compose_program(change, nonce, layout, checks, PRECHECK, is_read_only=True)
 
 
 def compose_confirm_program(change: Change, *, nonce: str, layout: HostLayout = DEFAULT_LAYOUT) -> str:
@@ -184,10 +184,14 @@ def collapse_blanks(text: str) -> str:
     return " ".join(word for word in text.replace("\t", " ").replace("\n", " ").split(" ") if word)
 
 
-def _compose_program(change: Change, nonce: str, layout: HostLayout, *extra_sections: str) -> str:
+def _compose_program(
+    change: Change, nonce: str, layout: HostLayout, *extra_sections: str, is_read_only: bool = False
+) -> str:
+    # A program that can change the host is always sent whole, and never depends on what the shell has kept.
+    library = f"{CACHE_MARKER if is_read_only else ''}{_define_library(change.plan)}"
     # The shell parses the whole parentheses before it runs anything, so a truncated program does nothing. They also
     # keep the program's `exit` from ending a shell that is reused for the next program.
-    sections = (_define_settings(change, nonce, layout), _define_library(change.plan), *extra_sections)
+    sections = (_define_settings(change, nonce, layout), library, *extra_sections)
     return "\n".join(("(", *sections, "main", ") </dev/null\n"))
 
 

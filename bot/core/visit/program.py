@@ -40,6 +40,7 @@ from functools import lru_cache
 from shlex import quote
 from typing import Any
 
+from bot.core.visit.compact import compact_script
 from bot.core.visit.file_reads import DESCRIPTOR_COUNTS_SCRIPT, SKIP_NOTHING
 from bot.core.visit.probe import SAMPLES, Gather, Probe, Sampling
 from bot.core.visit.records import RECORD_FUNCTIONS
@@ -75,7 +76,8 @@ def with_dependencies(names: Iterable[str], catalog: Mapping[str, Probe[Any]]) -
 
 CACHE_MARKER = "#kept\n"
 """Marks the start of the part of a program that is the same on every visit with these probes. A persistent shell caches
-that part, so it is sent only once."""
+that part, so it is sent only once. Only a program that changes nothing may have it: if the shell lacks that part, the
+program is sent again."""
 
 
 def compose_program(probes: Sequence[Probe[Any]], *, nonce: str, window: float = 3.0) -> str:
@@ -91,9 +93,18 @@ def compose_program(probes: Sequence[Probe[Any]], *, nonce: str, window: float =
     return f"(\nmark=@{nonce}\n{exports}{CACHE_MARKER}{_compose_cached_part(tuple(probes), window)}"
 
 
+_compact = lru_cache(maxsize=256)(compact_script)
+
+
 @lru_cache(maxsize=16)
 def _compose_cached_part(probes: Sequence[Probe[Any]], window: float) -> str:
-    return f"{compose_library()}{''.join(map(compose_probe_file, probes))}run_visit {sample_interval(window)}\n)\n"
+    files = "".join(map(_compact_probe_file, probes))
+    return f"{_compact(compose_library())}{files}run_visit {sample_interval(window)}\n)\n"
+
+
+def _compact_probe_file(probe: Probe[Any]) -> str:
+    """Other people's scripts are sent as they are, because a string or here-document may depend on its layout."""
+    return _compact(compose_probe_file(probe)) if _is_builtin(probe) else compose_probe_file(probe)
 
 
 def compose_library() -> str:
@@ -123,7 +134,7 @@ def compose_probe_file(probe: Probe[Any]) -> str:
     files = dict.fromkeys(gather.files)
     first_sample_files = [file for file in dict.fromkeys(gather.first_sample_files) if file not in files]
     traits = {
-        "e": _is_strict(probe),
+        "e": _is_builtin(probe),  # only the exit status counts for other people's scripts
         "g": probe.gather,
         "n": _needs_namespaces(probe),
         "r": probe.root,
@@ -218,8 +229,7 @@ def _compute_idle_timeout(probes: Sequence[Probe[Any]], window: float) -> float:
     return window + max([window + _BATCH_SECONDS, *section_timeouts]) + _KILL_SECONDS + _OVERHEAD_SECONDS
 
 
-def _is_strict(probe: Probe[Any]) -> bool:
-    """Whether an error message makes the probe fail. Only the exit status counts for other people's scripts."""
+def _is_builtin(probe: Probe[Any]) -> bool:
     return not probe.package and probe.facts.__module__.startswith("bot.probes.")
 
 

@@ -1,15 +1,20 @@
 """Tests persistent shells: what is sent to them only once, and when they are discarded."""
 
 import asyncio
+import random
+import shutil
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from pathlib import Path
 
 import pytest
 
 from bot.adapters.ssh.dialogue import ShellDialogue
 from bot.adapters.ssh.local import _LocalProcess
-from bot.core.visit.program import CACHE_MARKER
+from bot.core.visit.program import CACHE_MARKER, compose_program, with_dependencies
+from bot.probes import load_default_visit
 from tests.adapters.ssh.login_shells import EACH_LOGIN_SHELL
+from tests.shells import EACH_SYSTEM, SHELLS, SYSTEMS
 
 PROGRAM_PARTS = {letter: f'echo "$of it\'s {letter}"\n: ' + "'x' " * 1000 for letter in "abcd"}
 
@@ -33,8 +38,8 @@ class OpenShell:
 
 
 @asynccontextmanager
-async def open_shell(command: str) -> AsyncIterator[OpenShell]:
-    shell = OpenShell(await _LocalProcess.start(*command.split()))
+async def open_shell(command: str, *environment: str, packs: bool = False) -> AsyncIterator[OpenShell]:
+    shell = OpenShell(await _LocalProcess.start("env", *environment, *command.split(), packs=packs))
     try:
         assert await shell.process.dialogue.handshake(shell.write) is not None
         yield shell
@@ -55,12 +60,93 @@ async def test_shell_caches_the_three_most_recently_used_program_parts(words: st
         assert await shell.ask('echo "${of-unset}"') == (b"unset\n", 0, False)
 
 
-async def test_program_part_is_not_cached_after_a_failure() -> None:
-    async with open_shell("sh") as shell:
-        program = f"status=3\n{CACHE_MARKER}{PROGRAM_PARTS['a']}\nexit $status"
-        assert [await shell.ask(program) for _ in range(2)] == [(b" it's a\n", 3, True)] * 2
-        assert await shell.ask(program.replace("3", "0")) == (b" it's a\n", 0, True)
-        assert await shell.ask(program) == (b" it's a\n", 3, False)
+def print_text(text: str) -> str:
+    """A program that prints the text from its reusable part."""
+    return f"{CACHE_MARKER}cat <<'END_OF_TEXT'\n{text}\nEND_OF_TEXT\n"
+
+
+def make_text(seed: int, lines: int) -> str:
+    """Lines that gzip cannot shorten much, so that its output has every byte."""
+    generator = random.Random(seed)
+    return "\n".join(generator.randbytes(40).hex() for _ in range(lines))
+
+
+async def echo(shell: OpenShell, text: str) -> int:
+    """Have the shell print the text, and return the bytes that were sent."""
+    shell.bytes = 0
+    frame = await shell.process.dialogue.run(shell.write, print_text(text), max_bytes=1_000_000)
+    assert (frame.stdout.decode(), frame.status) == (f"{text}\n", 0)
+    return shell.bytes
+
+
+def link_tools(directory: Path, **programs: str) -> str:
+    """The assignment of a PATH that has only these programs, and those that every shell needs."""
+    for name, program in {name: name for name in ("id", "head", "cat", "dash", "bash", "busybox")}.items():
+        programs.setdefault(name, program)
+    for name, program in programs.items():
+        if path := shutil.which(program):
+            (directory / name).symlink_to(path)
+    return f"PATH={directory}"
+
+
+@pytest.mark.parametrize("locale", ["C", "C.UTF-8"])
+@pytest.mark.parametrize("system", EACH_SYSTEM)
+async def test_lines_are_compressed_and_sent_only_once(system: str, locale: str, tmp_path: Path) -> None:
+    shell_name, awk = SYSTEMS[system]
+    path = link_tools(tmp_path, awk=awk, gzip="busybox" if system == "busybox" else "gzip")
+    library = make_text(0, 1_000)
+    unusual_lines = "@1 2\n@@x\n@\n\n  it's é %s \\0 $(x)\t\r\n"
+    async with open_shell(" ".join(SHELLS[shell_name]), path, f"LC_ALL={locale}", packs=True) as shell:
+        assert await echo(shell, f"{library}\n{unusual_lines}{library}") < 0.7 * len(library)
+        for seed in range(1, 6):  # more programs than the shell keeps
+            assert await echo(shell, f"{make_text(seed, 10)}\n{library}") < 2_500
+
+
+@pytest.mark.parametrize(
+    "tools",
+    [{"awk": "awk"}, {"gzip": "gzip"}, {"awk": "awk", "gzip": "false"}, {"awk": "echo", "gzip": "gzip"}],
+    ids=["no gzip", "no awk", "gzip fails", "awk prints something else"],
+)
+@pytest.mark.parametrize("command", ["dash", "bash"])
+async def test_a_shell_that_cannot_unpack_gets_plain_text(command: str, tools: dict[str, str], tmp_path: Path) -> None:
+    text = make_text(0, 100)
+    async with open_shell(command, link_tools(tmp_path, **tools), packs=True) as shell:
+        assert await echo(shell, text) > len(text)
+        assert await echo(shell, text) < 500
+
+
+@pytest.mark.parametrize("damage", ["unset kept_1 kept_1_digest", "kept_1='echo foreign' kept_1_digest=0", "kept_1="])
+@pytest.mark.parametrize("addition", ["", "\nmore"], ids=["same program", "program that refers to it"])
+async def test_a_text_that_the_shell_has_lost_is_sent_again(damage: str, addition: str) -> None:
+    text = make_text(0, 100)
+    async with open_shell("sh", packs=True) as shell:
+        await echo(shell, text)
+        shell.write(f"{damage}\n".encode())
+        assert await echo(shell, text + addition) > len(text)
+
+
+async def test_a_program_cannot_alter_what_the_shell_keeps() -> None:
+    text = make_text(0, 100)
+    async with open_shell("sh", packs=True) as shell:
+        await echo(shell, text)
+        await shell.ask("kept_1='echo foreign'")
+        assert await echo(shell, text) < 500
+
+
+@pytest.mark.parametrize(("prefix", "runs"), [("", 1), (CACHE_MARKER, 2)])
+async def test_only_a_marked_program_is_repeated_after_a_silent_failure(prefix: str, runs: int, tmp_path: Path) -> None:
+    async with open_shell("sh", packs=True) as shell:
+        assert await shell.ask(f"{prefix}echo >>'{tmp_path}/runs'; exit 3") == (b"", 3, False)
+    assert (tmp_path / "runs").read_text() == "\n" * runs
+
+
+async def test_the_program_of_a_diagnosis_stays_small() -> None:
+    """A host that is out of TCP memory receives about 9 kB/s."""
+    probes = load_default_visit()
+    program = compose_program(with_dependencies(probes, probes), nonce="0" * 32)
+    async with open_shell("sh", packs=True) as shell:
+        await shell.ask(program.replace("\nrun_visit ", "\necho "))
+        assert shell.bytes < 115_000
 
 
 async def test_silence_timeout_is_reset_by_output() -> None:

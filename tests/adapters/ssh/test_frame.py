@@ -114,9 +114,14 @@ def test_every_shell_frames_a_program_and_survives_it(shell: str, bulk: bool) ->
 
 def test_program_truncated_in_transit_is_not_run() -> None:
     full_data = wrap_program("echo begun\n" + ": \n" * 100 + "echo ended", NONCE, bulk=True)
-    for size in range(0, len(full_data) - 60, 7):
+    for size in range(0, full_data.index(b" ) </dev/null"), 7):
         result = subprocess.run(["bash"], input=full_data[:size], capture_output=True, timeout=30, check=False)
         assert b"begun" not in result.stdout
+
+
+def test_text_is_not_run_as_commands_if_head_fails() -> None:
+    stdin = b"head() { return 1; }\n" + wrap_upload("kept", "echo ran\n", NONCE, bulk=True)
+    assert subprocess.run(["bash"], input=stdin, capture_output=True, timeout=30, check=False).stdout == b""
 
 
 @pytest.mark.parametrize("shell", EACH_LOGIN_SHELL)
