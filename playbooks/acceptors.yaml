@@ -176,10 +176,11 @@ findings:
       - run: ls /proc/{a.pid}/fd | wc -l
       - run: prlimit --pid {a.pid} --nofile
     manual_steps:
+      - text: Count its file descriptors by type and peer. Hundreds of one kind suggest a leak
+        command: show sockets pid={a.pid}
+        run: ls -l /proc/{a.pid}/fd | sed 's/.*-> //;s/:.*//' | sort | uniq -c | sort -n
       - text: Double the running process's file descriptor limit
         run: "prlimit --pid {a.pid} --nofile={target}: 2>/dev/null || prlimit --pid {a.pid} --nofile={target}"
-      - text: Count its open file descriptors by type. Thousands of one type suggest a leak
-        run: ls -l /proc/{a.pid}/fd | sed 's/.*-> //;s/:.*//' | sort | uniq -c | sort -n
       - text: If it is leaking, restart it and fix the leak
       - text:
           - when: q.engine != ""
@@ -241,8 +242,6 @@ findings:
           /sys/fs/cgroup%/cpu.stat
       - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
     manual_steps:
-      - text: Find the unit or container that sets the CPU limit
-        run: systemctl status --no-pager {a.pid}
       - when: q.unit != ""
         text: >-
           Show the CPU quota of {q.unit} (1s is 100%, or one CPU), then set a higher CPUQuota= with `systemctl
@@ -298,7 +297,8 @@ findings:
     inspect:
       - {run: "ss -ltnp sport = :{q.port}", netns: q.netns}
     manual_steps:
-      - text: Find the stuck worker. Its Recv-Q is above its Send-Q
+      - text: Find the stuck worker, whose queue is full
+        command: show queues port={q.port}
         run: nsenter -t {q.pid} -n ss -ltnp 'sport = :{q.port}'
       - text: Check what its threads are blocked on
         run: ps -L -C {q.process} -o pid,tid,stat,wchan:30

@@ -58,6 +58,7 @@ findings:
       - run: "arping -D -c 3 -I {a.interface} {a.address}"
     manual_steps:
       - text: On both hosts, check how the address was assigned. "dynamic" means DHCP
+        command: show interfaces address={a.address}
         run: "ip address show to {a.address}"
       - when: "!same_network"
         text: Check whether another machine answers for the address on this network
@@ -154,7 +155,6 @@ findings:
         run: dmesg -T | grep -i 'duplicate address'
       - text: Assign a different address to one of the two hosts
       - text: If this host keeps the address, remove it and add it again (ip address del, then ip address add)
-        run: "ip -6 address show dev {f.interface} dadfailed"
     notes:
       - A "tentative" address is still being tested and is not reported.
     sources:

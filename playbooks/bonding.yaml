@@ -79,8 +79,9 @@ findings:
     inspect:
       - {run: "cat /proc/net/bonding/{b.name}", netns: b.netns}
     manual_steps:
-      - text: Check each member's state, aggregator and LACP partner
-        run: "cat /proc/net/bonding/{b.name}"
+      - text: Check the state and the errors of each member
+        command: show interfaces master={b.name}
+        netns: b.netns
       - text:
           - when: b.legs.size() == 0
             text: Add the members in the host's network configuration

@@ -148,7 +148,6 @@ findings:
       - run: date --utc
     manual_steps:
       - text: Compare with a trusted clock. If all hosts show the same offset, netdiag's clock is wrong
-        run: date --utc
       - when: clock.daemon == "chrony"
         text: Step the clock. Running programs will see the time jump
         run: chronyc makestep

@@ -119,7 +119,8 @@ findings:
       - when: sized && !enough
         text: Or raise both the hash size and the limit, which needs about {ample_megabytes} MB of memory
         run: sysctl -w net.netfilter.nf_conntrack_buckets={needed} net.netfilter.nf_conntrack_max={ample}
-      - text: Count the entries by source address (requires the conntrack package, or conntrack-tools on RHEL)
+      - text: See which clients and destinations hold the entries
+        command: show conntrack
         run: conntrack -L | cut -d= -f2 | sort | uniq -c | sort -n
         netns: id
       - when: netns.namespaces.exists(k, netns.namespaces[k].pod != "")
@@ -178,7 +179,8 @@ findings:
       - {run: "conntrack -C", netns: id}
       - run: sysctl net.netfilter.nf_conntrack_max
     manual_steps:
-      - text: Count the entries by source address (requires the conntrack package, or conntrack-tools on RHEL)
+      - text: See which clients and destinations hold the entries
+        command: show conntrack
         run: conntrack -L | cut -d= -f2 | sort | uniq -c | sort -n
         netns: id
       - text: Double the limit, which needs up to about {megabytes} MB more memory
@@ -226,8 +228,10 @@ findings:
       - text: >-
           For DNS, add "options single-request-reopen" to resolv.conf or the tool that generates it. A local DNS cache
           also helps
+        command: show dns
         run: ls -l /etc/resolv.conf
       - text: For masquerading, add --random-fully to the rules (fully-random in nftables)
+        command: show firewall masquerade
         run: nft list ruleset | grep -n masquerade
     explains: [dns-server-slow]
     notes:

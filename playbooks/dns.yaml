@@ -69,11 +69,10 @@ findings:
     inspect:
       - run: "dig +time=2 +tries=1 @{s.address} . SOA"
     manual_steps:
-      - text: Query the DNS server manually (dig is in bind-utils, or bind9-dnsutils on Debian)
-        run: "dig +time=2 +tries=1 @{s.address} . SOA"
       - text: Restore the server, or allow UDP and TCP port 53 to it
       - text: >-
           As a workaround, put a working server at the top of resolv.conf. If the file is generated, change its source
+        command: show dns
         run: ls -l /etc/resolv.conf; cat /etc/resolv.conf
     explains: [errors-logged]
     notes:
@@ -189,6 +188,7 @@ findings:
       - run: "dig +time=2 +tries=1 @{b.address} . SOA"
     manual_steps:
       - text: Check the route to the upstream server
+        command: show routes {b.address}
         run: "ip route get {b.address}"
       - text: Restore that server, or configure another upstream for the local DNS server
     explains: [dns-cache-only, dns-server-failing, dns-server-silent, dns-server-slow]
@@ -236,8 +236,9 @@ findings:
       - run: "ip route get {s.address}"
     manual_steps:
       - text: Check the route. The DNS server itself may be fine
-        run: "ip route get {s.address}"
+        command: show routes {s.address}
       - text: Restore the route if it is missing. Otherwise, check why the next hop is not responding
+        command: show neighbors
         run: ip neigh show nud failed
     notes:
       - If the route works but the server is down, it is reported as `dns-server-silent`.
@@ -341,6 +342,7 @@ findings:
       - text: >-
           Add this host's source address to the server's ACL: `access-control` in Unbound, `allow-recursion` in BIND,
           `allow-from` in PowerDNS Recursor
+        command: show interfaces
         run: "ip route get {s.address}"
     explains: [dns-server-failing]
     notes:
@@ -357,6 +359,7 @@ findings:
     as: s
     let:
       seconds: double(s.milliseconds) / 1000.0
+      endpoint: '(s.address.contains(":") ? "[" + s.address + "]" : s.address) + ":53"'
     where: s.answered
     when: >-
       s.milliseconds == null ? unknown("the response time of " + s.address + " was not measured") :
@@ -387,6 +390,7 @@ findings:
       - run: "dig +time=2 +tries=1 @{s.address} . SOA"
     manual_steps:
       - text: Check for packet loss and latency
+        command: path {endpoint}/udp
         run: "ping -c 20 -i 0.2 {s.address}"
       - text: If the network is fine, check the DNS server's load, or list another server first
     notes:
@@ -438,6 +442,7 @@ findings:
     manual_steps:
       - text: >-
           In resolv.conf or the tool that generates it, list one to three DNS servers and remove unneeded search domains
+        command: show dns
         run: ls -l /etc/resolv.conf; cat /etc/resolv.conf
     notes:
       - ndots:5 with up to three search domains is the Kubernetes default and is not reported.

@@ -31,7 +31,8 @@ findings:
     inspect:
       - {run: "curl -v --max-time 3 telnet://{p.to} </dev/null", when: '!p.to.contains("/")'}
     manual_steps:
-      - text: Run `netdiag path` from this host to {p.to} to find where the connection fails
+      - text: Find where the connection fails
+        command: path {p.to}
     notes:
       - >-
         If the server was only restarting, the finding clears at the next scheduled check. Set `open_after: 2` to be
@@ -74,8 +75,10 @@ findings:
       - run: "curl -s --max-time 3 -o /dev/null -w '%{{time_connect}}' telnet://{p.to} </dev/null"
         when: '!p.to.contains("/")'
     manual_steps:
-      - text: Run `netdiag path` from this host to {p.to} to check each hop
-      - text: Check the chart in `netdiag history` to see when the slowdown began
+      - text: Check each hop
+        command: path {p.to}
+      - text: See when the slowdown began
+        command: history
     notes:
       - A slow application is not reported, because only the time to connect is measured.
       - A path that has always been slow is only reported if connecting takes 900 ms or more.
@@ -100,7 +103,8 @@ findings:
     evidence:
       sent: {value: p.sent, label: Sent, unit: queries}
     manual_steps:
-      - text: Run `netdiag path --udp` from this host to {p.to} to find where the queries are dropped
+      - text: Find where the queries are dropped
+        command: path {p.to}
     notes:
       - "For UDP services other than DNS, silence can be normal, so netdiag reports the result as unknown."
     sources: [RFC 1035]

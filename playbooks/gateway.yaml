@@ -72,13 +72,12 @@ findings:
     inspect:
       - {run: "ip neigh show to {h.address} dev {h.interface}", netns: h.netns}
     manual_steps:
-      - text: Check whether the address responds
-        run: "{ping_tool} -c 3 -I {h.interface} {h.address}"
-        netns: h.netns
       - text: Check whether other neighbors on {h.interface} are reachable
+        command: show neighbors interface={h.interface}
         run: "ip neigh show dev {h.interface}"
         netns: h.netns
       - text: Restore the router, or point the route at a working gateway
+        command: show routes
         run: 'ip -{ip_version} route show'
         netns: h.netns
     explains:

@@ -12,6 +12,9 @@ findings:
     keywords: [HTTP, health check, 5xx]
     each: 'size(expect.http) > 0 ? http.checks : []'
     as: c
+    let:
+      # Without its hidden query string, the URL would be another request.
+      url: 'c.url.endsWith("?…") ? "" : c.url'
     when: "!c.ok"
     severity: critical
     scope: {check: c.name}
@@ -31,7 +34,13 @@ findings:
     inspect:
       - {run: "curl -sS -o /dev/null -D - --max-time 10 {c.url}", when: 'c.container == "" && !c.url.contains("…")'}
     manual_steps:
-      - text: Run `netdiag path` from this host to {c.url} to see whether the network or the application is at fault
+      - when: c.container == ""
+        text: Trace the request to find out whether the network or the application is at fault
+        command: path {url}
+      - when: c.container != ""
+        text: Trace the request to find out whether the network or the application is at fault
+        on: "{host.name}/{c.container}"
+        command: path {url}
     notes:
       - "A redirect is not followed. List its status under `status`, or use the final URL."
       - "To offer a fix or use your own message, [write a playbook](../playbooks.md) that explains this finding."

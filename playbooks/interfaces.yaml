@@ -375,6 +375,7 @@ findings:
       - run: "dmesg -T | grep 'csum failure' | tail"
     manual_steps:
       - text: Identify the NIC
+        command: show logs log=kernel csum
         run: dmesg -T | grep -i 'csum failure' | tail
       - text: Disable its receive checksum offload, which costs some CPU time
         run: 'ethtool -K {device} rx off'

@@ -63,9 +63,8 @@ findings:
     inspect:
       - run: dmesg -T | grep -iE 'table (full|overflow)|route cache' | tail
     manual_steps:
-      - text: Check when and how often the table was full
-        run: journalctl -k --since -1d | grep -iE "table (full|overflow)|route cache"
       - text: Compare the table's size with its limit
+        command: show sysctls key=nf_conntrack_count,nf_conntrack_max,gc_thresh3,tcp_max_tw_buckets,max_size
         run: sysctl -a -r 'nf_conntrack_(count|max)$|default.gc_thresh3|max_tw_buckets|ipv6.route.max_size'
     notes:
       - A table that is full right now is reported, with a fix, as `conntrack-full` or `neighbour-table-overflow`.
@@ -107,7 +106,8 @@ findings:
     inspect:
       - run: dmesg -T | grep 'SYN flooding' | tail
     manual_steps:
-      - text: Check whether the counters are still rising
+      - text: Check whether SYNs are still being dropped
+        command: diagnose syn-flood
         run: nstat -asz TcpExtSyncookiesSent TcpExtTCPReqQFullDrop TcpExtListenOverflows
     notes:
       - An ongoing flood is reported as `syn-cookies-sent` or `syn-queue-full`.
@@ -174,6 +174,7 @@ findings:
       - run: dmesg -T | grep -iE 'duplicate address' | tail
     manual_steps:
       - text: Use the logged MAC address to find the other machine, then change the IPv6 address on either host
+        command: show interfaces interface={e.device}
         run: ip -6 addr show dadfailed
     explains: [ipv6-duplicate-address]
     notes:
@@ -284,6 +285,7 @@ findings:
       - run: "dmesg -T | grep 'nfs: server' | tail"
     manual_steps:
       - text: Check whether the server's NFS port is reachable
+        command: path {e.subject}:2049
         run: nc -zv -w 3 {e.subject} 2049
       - text: List the blocked processes
         run: ps -eo pid,stat,wchan:32,comm | awk '$2 ~ /^D/'
@@ -358,6 +360,7 @@ findings:
       - run: dmesg -T | grep martian | tail
     manual_steps:
       - text: Check which interface has the route back to the source address (after "from" in the message)
+        command: show routes
         run: ip route show
     notes:
       - Ongoing drops by a strict reverse path filter are reported, with a fix, as `rp-filter-drops`.

@@ -160,8 +160,6 @@ findings:
           - when: misconfigured
             text: Set the {field} to {e.other_ports[0]}, or make the application listen on {e.port}
           - text: Check the pod's log to find out why it is not listening, and give it a readiness probe
-        run: "ss -ltnp"
-        netns: e.netns
     explains: [ipvs-real-server-refuses, path-not-listening, connections-failing]
     notes:
       - >-
@@ -221,8 +219,6 @@ findings:
           - when: '"0.0.0.0" in e.bound'
             text: "Make the application listen on all addresses (:: instead of 0.0.0.0), and redeploy it"
           - text: "Make the application listen on all addresses (0.0.0.0, or :: for IPv6), and redeploy it"
-        run: "ss -ltnp"
-        netns: e.netns
     explains: [ipvs-real-server-refuses, path-loopback-only, connections-failing]
     notes:
       - An admin port that is deliberately bound to loopback is not reported, because no Service targets it.

@@ -61,7 +61,6 @@ findings:
       - text: Check when the link goes down and what the driver logs
         run: "dmesg -T | grep -w {l.name} | tail"
       - text: Try a different cable, then transceiver, then switch port, until the carrier change count stops rising
-        run: "cat /sys/class/net/{l.name}/carrier_changes"
       - text: Check on the switch whether LACP or spanning tree is disabling the port
     notes:
       - >-

@@ -291,7 +291,8 @@ findings:
     manual_steps:
       - when: lacks_ss
         text: Install iproute2 (iproute on RHEL), and run the diagnosis again
-      - text: Watch the queues. A queue is full when Recv-Q exceeds Send-Q
+      - text: Look for a queue that is filling up
+        command: show queues
         run: watch -n 0.2 ss -ltnp
         netns: id
       - text: Check what the server with the full queue is blocked on, or raise its backlog to absorb the bursts

@@ -75,9 +75,8 @@ findings:
               value: "{string(4 * soft_limit)}"
             notes: Above gc_thresh2, entries are evicted after 5 seconds, so raise it together with gc_thresh3.
     manual_steps:
-      - text: >-
-          Count the entries by interface. Entries in other namespaces also count toward the limit, but this command does
-          not show them
+      - text: See which interfaces hold the entries. Those of other namespaces also count toward the limit
+        command: show neighbors
         run: ip neigh | grep -o 'dev [^ ]*' | sort | uniq -c
     explains: [neighbour-table-near-full, retransmission-spike, dns-server-silent, table-was-full, connections-failing]
     notes:
@@ -123,9 +122,8 @@ findings:
     manual_steps:
       - text: Double the limit. Each entry uses less than 1 kB of memory
         run: "sysctl -w net.{family}.neigh.default.gc_thresh3={target}"
-      - text: >-
-          Count the entries by interface. Entries in other namespaces also count toward the limit, but this command does
-          not show them
+      - text: See which interfaces hold the entries. Those of other namespaces also count toward the limit
+        command: show neighbors
         run: ip neigh | grep -o 'dev [^ ]*' | sort | uniq -c
     notes:
       - "A brief peak is not reported. netdiag only reports this if usage stays high during the check."

@@ -64,8 +64,6 @@ findings:
     manual_steps:
       - text: Reapply the interface's configuration. With systemd-networkd, use `networkctl reconfigure` instead
         run: "nmcli device reapply {r.interface}"
-      - text: Check that the table has a default route again
-        run: 'ip -{ip_version} route show table {r.table}'
     explains: [rp-filter-drops]
     notes:
       - >-
@@ -116,6 +114,7 @@ findings:
     manual_steps:
       - text: List the rules on a host that has them
         on: "{peers[0].host}"
+        command: show routes
         run: 'ip -{ip_version} rule show'
       - text: Restore the rule in the network configuration, or restart the service that adds it
     explains: [connections-failing]

@@ -104,6 +104,7 @@ findings:
               an outgoing connection could take that port while the server is down.
     manual_steps:
       - text: Find the process that is opening the connections
+        command: show connections peer={g.remote}
         run: ss -tnp dst {g.remote} | tail
         netns: g.netns
       - text:
@@ -182,6 +183,7 @@ findings:
               the server is down.
     manual_steps:
       - text: Find the process with the most connections from {s.local}
+        command: show connections local={s.local}
         run: ss -Htnp src {source}
         netns: s.netns
       - text: >-
@@ -250,6 +252,7 @@ findings:
       - {run: "ss -Htn state time-wait | wc -l", netns: id}
     manual_steps:
       - text: List the destinations of these connections
+        command: show connections state=time-wait
         run: ss -tn state time-wait | tail
         netns: id
       - text:

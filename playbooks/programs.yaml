@@ -37,6 +37,7 @@ findings:
           - service.restart: {unit: "{name}"}
     manual_steps:
       - text: Check why the program stopped
+        command: show services {name}
         run: systemctl status {name}
       - text: Read its log
         run: journalctl -u {name} -n 50

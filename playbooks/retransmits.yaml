@@ -76,9 +76,11 @@ findings:
       - {run: "nstat -asz TcpRetransSegs TcpOutSegs", netns: id}
     manual_steps:
       - text: Check whether one peer stands out
+        command: show connections state=established
         run: "ss -tin | grep -B 1 retrans: | tail -n 30"
         netns: id
       - text: If so, check the path to that peer. Otherwise, look for errors and drops on this host's interfaces
+        command: show interfaces
         run: ip -s -s link
     notes:
       - "Retransmitted SYNs are excluded from this rate and reported as `syn-retransmits`."
@@ -133,6 +135,7 @@ findings:
       - {run: "nstat -asz TcpExtTCPSynRetrans TcpActiveOpens TcpPassiveOpens", netns: id}
     manual_steps:
       - text: List the affected connections
+        command: show connections state=syn-sent,syn-recv
         run: ss -tnp state syn-sent state syn-recv
         netns: id
     notes:
@@ -182,6 +185,7 @@ findings:
       - text: >-
           Make the process read and write in smaller chunks, or raise the maximum receive buffer (the last value of
           tcp_rmem)
+        command: show sysctls tcp_rmem
         run: sysctl net.ipv4.tcp_rmem
         netns: id
     notes:
@@ -215,7 +219,8 @@ findings:
     inspect:
       - {run: "nstat -asz TcpExtTCPToZeroWindowAdv TcpExtTCPZeroWindowDrop", netns: id}
     manual_steps:
-      - text: List the connections with the most unread data (Recv-Q, column 2)
+      - text: List the connections with unread data (Recv-Q)
+        command: show connections tcp recv_q!=0 not listening
         run: ss -Htnp | sort -nk 2 | tail
         netns: id
     notes:

@@ -87,6 +87,7 @@ findings:
       - {run: "ip -4 route show", netns: id}
     manual_steps:
       - text: List all routes
+        command: show routes
         run: "ip -4 route show table all"
         netns: id
       - text: Check the logs for an expired lease or an interface that went down
@@ -160,8 +161,9 @@ findings:
       - {run: "nstat -asz Ip6OutNoRoutes", netns: id}
       - {run: "ip -6 route show", netns: id}
     manual_steps:
-      - text: List the routing rules. `ip -6 route show table all` lists the routes
-        run: "ip -6 rule"
+      - text: List the routes and the routing rules
+        command: show routes
+        run: ip -6 rule
         netns: id
       - text:
           - when: table.default6.size() > 0
@@ -269,6 +271,7 @@ findings:
       - {run: "nstat -asz IpFragFails", netns: id}
     manual_steps:
       - text: Find the interface with the smaller MTU, which is usually a tunnel
+        command: show interfaces
         run: "ip link | grep mtu"
         netns: id
       - text: Set that MTU on the senders, or clamp the MSS at the tunnel
@@ -382,6 +385,7 @@ findings:
     manual_steps:
       - when: too_large >= not_reassembled
         text: Find the interface with the smaller MTU, which is usually a tunnel
+        command: show interfaces
         run: "ip link | grep mtu"
         netns: id
       - when: too_large >= not_reassembled

@@ -48,6 +48,7 @@ findings:
       - {run: "ss -tno dst {server}", netns: p.netns}
     manual_steps:
       - text: List the processes that are connected to the server
+        command: show connections peer={server}
         run: ss -tnop dst {server}
         netns: p.netns
       - text: If the server is gone for good, restart these programs, and give them a timeout (TCP_USER_TIMEOUT)

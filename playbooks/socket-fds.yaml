@@ -104,7 +104,9 @@ findings:
         text: Before a restart, take a thread dump, or check what the threads are waiting for
         run: "ps -L -p {p.pid} -o tid,stat,pcpu,wchan:30,comm"
       - text: List the remote addresses of the leaked connections to help locate the bug
-        run: nsenter -t {p.pid} -n ss -tnp state close-wait | grep -w pid={p.pid} | tail
+        command: show connections pid={p.pid} state=close-wait
+        run: ss -tnp state close-wait | grep -w pid={p.pid} | tail
+        netns: p.netns
     explains: [fd-near-limit, acceptor-out-of-descriptors, tcp-memory-pressure, tcp-memory-exhausted]
     notes:
       - "Established connections are not reported as a leak, however many there are."
@@ -230,11 +232,12 @@ findings:
       - run: ls /proc/{p.pid}/fd | wc -l
       - run: prlimit --pid {p.pid} --nofile
     manual_steps:
+      - text: Count its file descriptors by type and peer. Hundreds of one kind suggest a leak
+        command: show sockets pid={p.pid}
+        run: ls -l /proc/{p.pid}/fd | sed 's/.*-> //;s/:.*//' | sort | uniq -c | sort -n
       - text: Double the running process's file descriptor limit
         # A single number also sets the hard limit, which is usually far higher and must not be lowered.
         run: "prlimit --pid {p.pid} --nofile={target}: 2>/dev/null || prlimit --pid {p.pid} --nofile={target}"
-      - text: Count its open files by type. Thousands of one type suggest a leak
-        run: ls -l /proc/{p.pid}/fd | sed 's/.*-> //;s/:.*//' | sort | uniq -c | sort -n
       - text: If it is leaking, restart it and fix the leak
       - text:
           - when: p.engine != ""

@@ -38,7 +38,7 @@ findings:
     resolved: SYNs are no longer being dropped
     cause:
       - when: cookies == "0"
-        text: Half-open connections have filled the SYN queue, and SYN cookies are off.
+        text: Half-open connections have filled the SYN queue (tcp_max_syn_backlog {syn_backlog}), and SYN cookies are off.
       - text: Half-open connections have filled the SYN queue.
     explanation: >-
       Handshakes are starting faster than they complete, because of a SYN flood from spoofed addresses or because
@@ -70,13 +70,14 @@ findings:
       - when: cookies == "0"
         steps:
           - sysctl.set: {netns: "{id}", key: net.ipv4.tcp_syncookies, value: "1"}
-            notes: This lets legitimate clients connect. The flood itself has to be filtered upstream.
+            notes: This lets legitimate clients connect. If there is a flood, it also has to be filtered upstream.
           - sysctl.set: {netns: "{id}", key: net.ipv4.tcp_max_syn_backlog, value: "{string(target)}"}
             when: syn_backlog < 65536
             approval: if-unresolved
             notes: This allows more half-open connections. Each listener's own backlog still applies.
     manual_steps:
       - text: List the sources of the half-open connections
+        command: show connections state=syn-recv
         run: ss -tn state syn-recv
         netns: id
       - text: If those sources never complete the handshake, this is a flood. Filter it upstream
@@ -143,6 +144,7 @@ findings:
       - {run: "nstat -asz 'TcpExtSyncookies*'", netns: id}
     manual_steps:
       - text: List the sources of the half-open connections
+        command: show connections state=syn-recv
         run: ss -tn state syn-recv
         netns: id
       - text:

@@ -79,10 +79,12 @@ findings:
             notes: The new limit is at most twice the old one, and at most a quarter of RAM.
     manual_steps:
       - when: "!slow_clients"
-        text: List the connections with the most unread data (Recv-Q, column 2)
+        text: List the connections with unread data (Recv-Q)
+        command: show connections tcp recv_q!=0 not listening
         run: lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Htnp | sort -nk 2 | tail
       - when: slow_clients
-        text: List the connections with the most unsent data (Send-Q, column 3)
+        text: List the connections with unsent data (Send-Q)
+        command: show connections tcp send_q!=0 not listening
         run: lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Htnp | sort -nk 3 | tail
     explains: [tcp-memory-pressure, tcp-orphans, connections-failing]
     notes:
@@ -142,7 +144,8 @@ findings:
           - sysctl.set: {netns: host, key: net.ipv4.tcp_mem, value: "{new_max / 2} {new_max * 2 / 3} {new_max}"}
             notes: The new limit is at most twice the old one, and at most a quarter of RAM.
     manual_steps:
-      - text: List the connections with the most unread data (Recv-Q, column 2)
+      - text: List the connections with unread data (Recv-Q)
+        command: show connections tcp recv_q!=0 not listening
         run: lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Htnp | sort -nk 2 | tail
     notes:
       - A general memory shortage is a different problem. Only TCP's own buffers count against tcp_mem.
@@ -179,7 +182,7 @@ findings:
       - run: dmesg -T | grep 'tuning tcp_mem' | tail
     manual_steps:
       - text: Check how often TCP runs out of memory
-        run: dmesg -T | grep 'tuning tcp_mem' | tail
+        command: show logs log=kernel memory
       - text: If it happens again, run a diagnosis immediately to identify the process that is holding the memory
     notes:
       - If TCP is still out of memory, `tcp-memory-exhausted` is reported instead.
@@ -231,6 +234,7 @@ findings:
               unresponsive peers.
     manual_steps:
       - text: List the peers that are not responding
+        command: show connections state=fin-wait-1,last-ack,closing
         run: >-
           lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Htn state fin-wait-1 state last-ack state closing | tail
     notes:
@@ -280,7 +284,8 @@ findings:
       - run: "grep UDP: /proc/net/sockstat"
       - run: sysctl net.ipv4.udp_mem
     manual_steps:
-      - text: List the sockets with the most unread data (Recv-Q, column 2)
+      - text: List the sockets with unread data (Recv-Q)
+        command: show connections udp recv_q!=0
         run: lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Huanp | sort -nk 2 | tail
       - text: Restart the process that owns them, or double udp_mem until the next reboot
         run: sysctl -w net.ipv4.udp_mem={new_limits}

@@ -61,6 +61,7 @@ findings:
       - text: Disable tcp_tw_recycle, which takes effect immediately
         run: sysctl -w net.ipv4.tcp_tw_recycle=0
       - text: Remove the setting from the file that applies it at boot. The sysctl was removed in Linux 4.12
+        command: show sysctls tcp_tw_recycle
         run: grep -rs tcp_tw_recycle /etc/sysctl.conf /etc/sysctl.d /usr/lib/sysctl.d
     explains: [syn-retransmits, connections-failing]
     notes:
@@ -108,6 +109,7 @@ findings:
             notes: Closed connections will stay in TIME_WAIT for the full 60 s, as they do on newer kernels.
     manual_steps:
       - text: Remove the setting from the file that applies it at boot
+        command: show sysctls tcp_tw_recycle
         run: grep -rs tcp_tw_recycle /etc/sysctl.conf /etc/sysctl.d /usr/lib/sysctl.d
     notes:
       - tcp_tw_reuse is a different setting. It affects only outgoing connections, and works with NAT.

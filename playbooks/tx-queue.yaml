@@ -220,8 +220,8 @@ findings:
         run: >-
           nsenter -t {netns.namespaces[q.netns].pid} -n tc -s qdisc show dev {q.device}; nsenter -t
           {netns.namespaces[q.netns].pid} -n tc class show dev {q.device}
-      - text: >-
-          If there is no shaper, the link is saturated. List the sockets with the most unsent data (Send-Q, column 4)
+      - text: If there is no shaper, the link is saturated. List the sockets with unsent data (Send-Q)
+        command: show connections send_q!=0 not listening
         run: ss -Htuanp exclude listening | sort -nk 4 | tail
         netns: q.netns
     notes:

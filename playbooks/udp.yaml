@@ -29,7 +29,7 @@ findings:
         text: "{s.owner.process_label} is dropping {about(s.rate)} UDP packets/s"
       - text: "{s.owner.process_label} is dropping a few UDP packets"
     resolved: "{s.owner.process_label} is no longer dropping UDP packets"
-    cause: It is reading from {s.local} too slowly, so the receive buffer is overflowing.
+    cause: It is reading from {s.local} too slowly or not at all, so the receive buffer is overflowing.
     explanation: >-
       Packets are arriving faster than the process reads them, and the kernel silently drops those that do not fit into
       the socket's receive buffer. A larger buffer only helps with bursts. Its size is net.core.rmem_default, unless the
@@ -52,6 +52,9 @@ findings:
       - {run: "ss -uanmp | grep -A 1 -w pid={s.pid}", netns: s.netns}
       - {run: "nstat -asz UdpRcvbufErrors Udp6RcvbufErrors", netns: s.netns}
     manual_steps:
+      - text: Check twice whether its Recv-Q changes. If not, the process has stopped reading, and needs a restart
+        command: show connections udp recv_q!=0
+        netns: s.netns
       - when: s.pid != 0
         text: Check whether the process is blocked or CPU-bound
         run: ps -L -p {s.pid} -o tid,stat,pcpu,wchan:30,comm

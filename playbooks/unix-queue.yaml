@@ -100,8 +100,6 @@ findings:
           - text: Raise net.core.somaxconn to {target}
       - when: "!overloaded && !recreate"
         text: Restart the server to apply the new limit
-      - text: Watch the queue. It is full when Recv-Q exceeds Send-Q
-        run: watch -n 0.2 ss -xl src {q.local}
     explains: [errors-logged]
     notes:
       - A burst is ignored unless it fills the queue to 80% of its limit.

@@ -57,7 +57,7 @@ def describe_use(usage: ServerUse) -> str:
     evidence = template.format(format_count(usage.count, noun))
     if use is Use.LISTENING:
         return f"is healthy ({evidence})"
-    return f"is in use ({evidence})" if use in (*IN_USE, Use.MOVABLE) else f"is dead ({evidence})"
+    return f"is dead ({evidence})" if is_dead(usage) else f"is in use ({evidence})"
 
 
 def describe_impact(usage: ServerUse | None, server: RealServer, *, only_drain: bool) -> str:
@@ -73,7 +73,11 @@ def describe_impact(usage: ServerUse | None, server: RealServer, *, only_drain: 
         return "; ".join((f"{state}, but is only drained (inhibit_on_failure)", *_list_drain_effects(usage)))
     if usage.use == Use.IDLE and server.weight > 0:
         return f"{state}, but may be healthy"
-    return state
+    return "if the server recovers, it gets no clients until it is added again" if is_dead(usage) else state
+
+
+def is_dead(usage: ServerUse) -> bool:
+    return usage.use not in (*IN_USE, Use.MOVABLE, Use.IDLE, Use.LISTENING)
 
 
 def describe_drain_impact(usage: ServerUse | None) -> str:

@@ -34,6 +34,7 @@ from bot.actions._ipvs_text import (
     describe_use,
     format_server,
     format_service,
+    is_dead,
 )
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import Plan
@@ -191,6 +192,7 @@ def _plan_removal(editor: ServerEditor, *, impact: str, keep: str) -> Plan:
         done=f"{server.address} removed from {format_service(server)}",
         does=f"IPVS stops sending new clients to {server.address}.",
         impact=impact,
+        why=f"The server {describe_use(usage)}." if usage and is_dead(usage) else "",
         keep=keep,
         undo=describe_undo(server, editor.namespace, only_drain=False),
     )

@@ -129,6 +129,7 @@ def _list_choices(key: str, values: Mapping[str, _sysctl_text.ValueText]) -> dic
 
 LIMITS = tuple(Limit(key, key.rpartition(".")[2], does) for key, does in _sysctl_text.NUMBER_EFFECTS.items())
 MAX_COMMANDS = 3
+MAX_EVIDENCE = 6
 CHOICES = tuple((key, _list_choices(key, values)) for key, values in _sysctl_text.VALUE_TEXTS.items())
 
 

@@ -222,6 +222,7 @@ findings:
         run: ss -ltn; ip {family} route show default
       - when: up && !rs.address.startsWith("[")
         text: Check whether strict rp_filter (1) or a firewall is dropping the replies on this host
+        command: show sysctls rp_filter
         run: sysctl -ar 'conf.*[.]rp_filter'
         netns: rs.netns
       - when: silent

@@ -150,7 +150,7 @@ findings:
       - {run: "ip -br address", netns: vs.netns}
     manual_steps:
       - text: List the local addresses
-        run: ip -br address
+        command: show interfaces
         netns: vs.netns
       - text:
           - when: owner in ["kube-proxy", "kube-router"]
@@ -246,7 +246,7 @@ findings:
             text: >-
               Compare the table, keepalived's configuration and its health check results with those of another director
           - text: Find out why {owner} is not updating the table, and restart it
-        run: ipvsadm -Sn
+        command: show ipvs-table service={vs.service}
         netns: vs.netns
       - when: extra_servers.size() > 0
         text:

@@ -282,6 +282,7 @@ findings:
       - run: "ip -s -s link show dev {l.name}"
     manual_steps:
       - text: Make sure that all hosts on this network use the same MTU
+        command: show interfaces interface={l.name}
         run: "ip link show {l.name}"
     explains: [pmtu-black-hole]
     notes:
@@ -338,7 +339,8 @@ findings:
     inspect:
       - run: "ip -s -s link show dev {l.name}"
     manual_steps:
-      - text: Check the interface's error counters and, for a tunnel, its remote endpoint
+      - text: Check the interface's type and error counters
+        command: show interfaces interface={l.name}
         run: "ip -s -s -d link show {l.name}"
       - text: For a tunnel, check the route to that endpoint. For a NIC, check the cable and transceiver
     notes:

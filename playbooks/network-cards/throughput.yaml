@@ -359,6 +359,7 @@ findings:
       - run: "ip -s -s link show dev {l.name}"
     manual_steps:
       - text: Check the interface's type and counters
+        command: show interfaces interface={l.name}
         run: "ip -s -d link show {l.name}"
       - text: Check the load of the virtual machine or program behind it. For a NIC, check for pause frames (ethtool -S)
     explains: [retransmission-spike]

@@ -84,12 +84,8 @@ findings:
       - {run: "nft list ruleset", when: 'd.tool == "nft"'}
       - {run: "{d.tool} -t {d.table} -vnL {d.chain}", when: 'd.tool != "nft"'}
     manual_steps:
-      - when: d.tool == "nft"
-        text: Inspect the chain to find out what added the rule
-        run: nft list ruleset
-      - when: d.tool != "nft"
-        text: Inspect the chain to find out what added the rule
-        run: "{d.tool} -t {d.table} -vnL {d.chain}"
+      - text: Inspect the chain to find out what added the rule
+        command: show firewall chain={d.chain}
       - text:
           - when: d.chain.startsWith("DOCKER-ISOLATION")
             text: >-
@@ -190,12 +186,8 @@ findings:
           Docker's own rules are missing, so restart it. This restarts every container, and deletes those that were run
           with --rm
         run: running=$(docker ps -q) && systemctl restart docker && docker start $running
-      - when: b.tool == "nft"
-        text: List the chain that contains the rule
-        run: nft list chain {b.table} {b.chain}
-      - when: b.tool != "nft"
-        text: List the chain that contains the rule
-        run: "{b.tool} -t {b.table} -vnL {b.chain}"
+      - text: List the chain that contains the rule
+        command: show firewall chain={b.chain}
     explains: [packets-filtered, path-filtered]
     notes:
       - "A port that is open to some clients or on some interfaces is not reported."

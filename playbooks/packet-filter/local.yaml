@@ -56,12 +56,8 @@ findings:
       - run: "iptables-save -c"
       - run: "nft list ruleset"
     manual_steps:
-      - when: counted[0].tool == "nft"
-        text: List the input rules with their counters
-        run: nft list ruleset
-      - when: counted[0].tool != "nft"
-        text: List the input rules with their counters
-        run: "{counted[0].tool} -t {counted[0].table} -vnL {counted[0].chain}"
+      - text: List the input rules with their counters
+        command: show firewall chain={counted[0].chain}
       - text: Allow the port for this client in the tool that manages the rules (firewalld, ufw)
     explains: [packets-filtered, syn-retransmits]
     notes:
@@ -132,12 +128,8 @@ findings:
       - {run: "nft list ruleset", when: 'd.tool == "nft"'}
       - {run: "{d.tool} -t {d.table} -vnL {d.chain}", when: 'd.tool != "nft"'}
     manual_steps:
-      - when: d.tool == "nft"
-        text: Inspect the chain to find out what added the rule
-        run: nft list ruleset
-      - when: d.tool != "nft"
-        text: Inspect the chain to find out what added the rule
-        run: "{d.tool} -t {d.table} -vnL {d.chain}"
+      - text: Inspect the chain to find out what added the rule
+        command: show firewall chain={d.chain}
       - text: Allow the port for these hosts in the tool that manages the rules (firewalld, ufw)
     explains: [packets-filtered]
     notes:
@@ -355,12 +347,9 @@ findings:
       - when: d.neighbor_discovery && d.tool != "nft"
         text: Accept ICMPv6, and save the rule so that it survives a reboot
         run: "{d.tool} -t {d.table} -I {d.chain} -p ipv6-icmp -j ACCEPT"
-      - when: d.service == "" && d.tool == "nft"
+      - when: d.service == ""
         text: List the chain that contains the rule
-        run: nft list chain {d.table} {d.chain}
-      - when: d.service == "" && d.tool != "nft"
-        text: List the chain that contains the rule
-        run: "{d.tool} -t {d.table} -vnL {d.chain}"
+        command: show firewall chain={d.chain}
     explains: [packets-filtered, path-filtered]
     notes:
       - Rules for invalid packets or ICMP are ignored, unless they deny IPv6 neighbor discovery.
@@ -465,12 +454,8 @@ findings:
       - run: "iptables-save -c"
       - run: "nft list ruleset"
     manual_steps:
-      - when: counted[0].tool == "nft"
-        text: If a client cannot connect, check which counters are rising
-        run: nft list ruleset
-      - when: counted[0].tool != "nft"
-        text: If a client cannot connect, check which counters are rising
-        run: "{counted[0].tool} -t {counted[0].table} -vnL {counted[0].chain}"
+      - text: If a client cannot connect, check which counters are rising
+        command: show firewall chain={counted[0].chain}
     notes:
       - Between checks, only a rule that denies far more than usual is reported.
     sources:

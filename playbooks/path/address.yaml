@@ -64,6 +64,7 @@ findings:
       present: {value: d.actual, label: Present address}
     manual_steps:
       - text: Compare the host's addresses with its network configuration, and restore the missing one
+        command: show interfaces
         run: ip address show
     notes: ["A public address that a cloud network translates is not on the host either, and is not reported."]
     sources: [ip-address(8)]
@@ -94,6 +95,7 @@ findings:
       neighbors: {value: d.witnesses, label: Neighbors}
     manual_steps:
       - text: Correct the prefix length in the network configuration, and then check the routes
+        command: show interfaces interface={d.interface}
         run: "ip address show dev {d.interface}"
     explains: [path-route-shadowed]
     notes: ["A different prefix length is not reported unless it changes the route of this connection."]

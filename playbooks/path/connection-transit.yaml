@@ -66,8 +66,9 @@ findings:
         run: "tracepath -n {flow_route.to}"
       - when: "!large_packets_lost"
         text: >-
-          Turn on TCP keepalive in the application or its pool, with an idle time below the device's timeout. This
-          command shows the default keepalive time
+          Turn on TCP keepalive in the application or its pool, with an idle time below the device's timeout. The
+          default is tcp_keepalive_time
+        command: show sysctls tcp_keepalive_time
         run: sysctl net.ipv4.tcp_keepalive_time
       - when: "!large_packets_lost && !reset"
         text: Close the connections to this server, so that the application reconnects
@@ -265,6 +266,7 @@ findings:
           - when: out.tunnel_remote != ""
             text: Check that the tunnel endpoint {out.tunnel_remote} leads to {compared.next_host}
           - text: Check that the next hop {out.next_hop} on {out.interface} leads to {compared.next_host}
+        command: show routes {flow_route.to}
         run: "ip route get {flow_route.to}"
       - text:
           - when: "!tunnel"

@@ -60,6 +60,7 @@ findings:
           - when: service == ""
             text: List the listening sockets, and check that the service is running
           - text: Set the targetPort of Service {service} to the port that the pod listens on
+        command: show connections listening
         run: ss -ltnup
     notes: ["If a process is listening but connections are still refused, look for a firewall REJECT rule."]
     sources: [ss(8)]
@@ -92,7 +93,6 @@ findings:
       addresses: {value: "flow_seen.listeners.map(l, l.address).distinct()", label: Listening on}
     manual_steps:
       - text: Bind the service to the address that clients use, and restart it
-        run: "ss -ltnp sport = :{flow_route.port}"
     explains: [path-bound-elsewhere]
     notes: ["If nothing is listening on the port, even on loopback, the server is not running."]
     sources: [ip(7)]
@@ -122,7 +122,6 @@ findings:
       addresses: {value: addresses, label: Listening on}
     manual_steps:
       - text: "Bind the server to {flow_route.to}, or point the client at an address that the server listens on"
-        run: "ss -ltnp sport = :{flow_route.port}"
     notes: ["If nothing is listening on the port at any address, the server is not running."]
     sources: [ip(7), ipv6(7)]
 
@@ -147,6 +146,7 @@ findings:
       limit: {value: l.limit, label: Backlog, unit: connections}
     manual_steps:
       - text: Find the process, and check why it is slow to accept
+        command: show queues port={flow_route.port}
         run: "ss -ltnp sport = :{flow_route.port}"
     notes: ["If connections hang but the accept queue is not full, look for a firewall DROP rule."]
     sources: [listen(2)]

@@ -28,9 +28,11 @@ findings:
     manual_steps:
       - when: rule.tool == "nft"
         text: If this client should have access, add a rule that matches its connections
+        command: show firewall chain={rule.chain}
         run: nft list chain {rule.table} {rule.chain}
       - when: rule.tool != "nft"
         text: If this client should have access, add a rule that matches its connections
+        command: show firewall chain={rule.chain}
         run: "{rule.tool} -t {rule.table} -vnL {rule.chain}"
     explains: [path-not-listening]
     notes: ["The restriction may be deliberate, as for a container port that is published on 127.0.0.1 only."]
@@ -52,7 +54,7 @@ findings:
       - text: >-
           On Kubernetes, check the Service's selector and the readiness of its pods. Otherwise, look at the health
           checks in the program that manages the IPVS table
-        run: ipvsadm -Ln
+        command: diagnose ipvs
     notes:
       - "It is normal for `ss` to show no listener on the port, because an IPVS virtual service does not use a socket."
     sources: [ipvsadm(8)]
@@ -274,7 +276,6 @@ findings:
           - ipvs.prune: {netns: host, service: "{service}/{flow_route.protocol}", real_server: "{real_server}"}
     manual_steps:
       - text: Restart the real server, or remove it with the tool that manages IPVS
-        run: ipvsadm -Ln
     notes: ["If none of the real servers is listening, the whole application is down."]
     sources: [ipvsadm(8)]
 
@@ -351,9 +352,9 @@ findings:
     manual_steps:
       - when: removable && size(flow_route.servers) > 0
         text: Remove the real server, or start it again
-        run: ipvsadm -Ln
       - when: gone && size(flow_route.servers) == 0
         text: Find the DNAT rule, and delete it if its backend is gone
+        command: show firewall {t.server}
         run: '({flow_route.iptables}-save -t nat; nft list ruleset) | grep -F {t.server}'
       - when: "!removable"
         text: See whether the packets leave and what comes back

@@ -184,9 +184,11 @@ findings:
           -d {reply_rule.destination} -p {flow_route.protocol} --sport {reply_rule.port} -j ACCEPT
       - when: d.tool == "nft"
         text: List the chain that contains the rule
+        command: show firewall chain={d.chain}
         run: nft list chain {d.table} {d.chain}
       - when: d.tool != "nft"
         text: List the chain that contains the rule
+        command: show firewall chain={d.chain}
         run: "{d.tool} -t {d.table} -vnL {d.chain}"
     notes: ["A rule that is only blocking unrelated traffic, such as port scans, is not reported."]
     sources: ["iptables-save -c, nft list ruleset, ipset save"]
@@ -210,7 +212,8 @@ findings:
       entries: {value: flow_seen.entries, label: Conntrack table, unit: entries}
       limit: {value: flow_seen.limit, label: nf_conntrack_max, unit: entries}
     manual_steps:
-      - text: Count the entries by source address
+      - text: See which clients and destinations hold the entries
+        command: show conntrack
         run: "conntrack -L | cut -d= -f2 | sort | uniq -c | sort -n"
     notes:
       - If new connections hang but the table is not full, look for a firewall DROP rule.

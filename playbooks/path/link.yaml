@@ -43,7 +43,6 @@ findings:
         run: "ip link set dev {d.interface} up"
       - when: "!down"
         text: Check the cable and the port at the other end
-        run: "ip link show dev {d.interface}"
     notes: ["An interface that is down is not reported unless the connection needs its address or its subnet."]
     sources: [ip-link(8), https://docs.kernel.org/networking/operstates.html]
 
@@ -68,7 +67,6 @@ findings:
       peer_endpoint: {value: d.expected, label: The peer's endpoint}
     manual_steps:
       - text: "Set the remote endpoint to {d.expected}, in the tunnel's configuration or in the overlay's agent"
-        run: "ip -d link show dev {d.interface}"
     notes: ["If the peer is behind NAT, its endpoint is the address of the NAT router, and is not reported."]
     sources: [ip-link(8), bridge(8)]
 
@@ -101,7 +99,6 @@ findings:
       route: {value: "dead_routes[0].route", label: Matching route}
     manual_steps:
       - text: Check the cable and the port at the other end
-        run: "ip link show dev {link}"
     notes: ["If the interface has a carrier and the next hop is still silent, the fault is beyond the link."]
     sources: [ip-link(8), https://docs.kernel.org/networking/operstates.html]
 
@@ -174,6 +171,7 @@ findings:
       largest: {value: largest, label: Largest packet, unit: bytes}
     manual_steps:
       - text: Allow ICMP type 3 code 4 (ICMPv6 type 2) on this host and on the path back to the sender
+        command: show firewall
         run: '{flow_route.iptables} -vnL'
       - text: "Alternatively, clamp the MSS on the host that forwards the packets"
     notes:
@@ -206,7 +204,6 @@ findings:
       own_port: {value: compared.other_port, label: The container's port}
     manual_steps:
       - text: Recreate one of the two containers with a unique MAC address
-        run: "bridge fdb show br {out.interface}"
     notes: ["If many MAC addresses are appearing on the wrong port, suspect a bridging loop instead."]
     sources: [bridge(8)]
 
@@ -343,7 +340,8 @@ findings:
         text: Show the qdisc, with its limit and its drops
         run: "tc -s qdisc show dev {b.interface}"
       - when: b.kind in ["transmit", "receive"]
-        text: Show the kinds of error, and check the cable and the other end
+        text: Check the interface's errors, its cable and the other end
+        command: show interfaces interface={b.interface}
         run: "ip -s -s link show dev {b.interface}"
       - when: b.kind == "firewall"
         text: Find out who added the rule, and whether it should apply to this connection

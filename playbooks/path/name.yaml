@@ -21,8 +21,9 @@ findings:
       Name resolution fails, so programs never start a connection. If the client runs in a container, check the
       resolv.conf inside that container.
     manual_steps:
-      - text: Look up the name through the system resolver
-        run: "getent ahosts {name}"
+      - text: Check the spelling of the name, the DNS servers and the search list
+        command: show dns
+        run: cat /etc/resolv.conf
     notes: ["If no other names resolve either, the DNS server may be down."]
     sources: [getent(1)]
 
@@ -107,6 +108,7 @@ findings:
       - when: "!resolved_down"
         text: >-
           Correct the file, or the program that generates it, such as systemd-resolved, NetworkManager or a DHCP client
+        command: show dns
         run: cat /etc/resolv.conf
     notes: ["If another host uses the same DNS server, the server is reported instead."]
     sources: [resolv.conf(5)]
@@ -161,6 +163,7 @@ findings:
     manual_steps:
       - when: d.detail == "/etc/hosts"
         text: Correct the entry
+        command: show dns {d.actual}
         run: "grep -nF {d.actual} /etc/hosts"
       - when: d.detail != "/etc/hosts"
         text: Correct the record on the DNS server, or flush its cache
@@ -196,6 +199,7 @@ findings:
       known: {value: flow_route.known, label: The host's addresses}
     manual_steps:
       - text: Find out whether /etc/hosts or DNS returns the address, and correct it there
+        command: show dns
         run: "getent ahosts {flow_route.name}; grep -n {flow_route.to} /etc/hosts"
     notes:
       - >-
@@ -241,6 +245,7 @@ findings:
     manual_steps:
       - when: in_hosts_file
         text: Check which address is right, and correct the entry if it is outdated
+        command: show dns {flow_route.to}
         run: "grep -nF {flow_route.to} /etc/hosts"
       - when: "!in_hosts_file"
         text: Reload {lookup.found_in}, and configure it to resolve the name periodically

@@ -87,10 +87,9 @@ findings:
         value: 'out.neighbour == "" ? "no entry" : out.neighbour'
         label: Neighbour entry
     manual_steps:
-      - text: Check whether any machine answers for the address
-        run: >-
-          {ping_tool} -c 3 -I {out.interface}
-          {out.next_hop}
+      - text: Check whether other neighbors on {out.interface} are reachable
+        command: show neighbors interface={out.interface}
+        run: ip neigh show dev {out.interface}
     notes:
       - >-
         If the neighbour entry is REACHABLE, the next hop is up, and the packets are being dropped there or further
@@ -115,6 +114,7 @@ findings:
       state: {value: flow_route.back.neighbour, label: Neighbour entry}
     manual_steps:
       - text: "Check the return route, and add a route to the subnet of {flow_route.source}"
+        command: show routes {flow_route.source}
         run: "ip route get {flow_route.source}"
     notes: ["If replies do arrive but are late, the route is fine and the server is slow."]
     sources: [ip-route(8)]

@@ -24,6 +24,7 @@ findings:
       other_nodes: {value: d.witnesses, label: Nodes that differ from this one}
     manual_steps:
       - text: Compare this interface's entries with another node's
+        command: show routes interface={d.interface}
         run: "ip route show dev {d.interface}; ip neigh show dev {d.interface}; bridge fdb show dev {d.interface}"
       - text:
           - when: d.expected == ""
@@ -66,7 +67,6 @@ findings:
     manual_steps:
       - text: >-
           Configure the tunnel, or the overlay's agent on each node, with the address at which the other nodes reach it
-        run: ip -d link show dev {route.interface}
     notes: ["If the endpoint is another host's address, check whether the tunnel's packets arrive there."]
     sources: [ip-link(8), bridge(8)]
 

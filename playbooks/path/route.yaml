@@ -32,6 +32,7 @@ findings:
       - text: If this host is meant to route traffic, enable forwarding
         run: "sysctl -w {setting}=1"
       - text: Find the file that disables it at boot
+        command: show sysctls {setting}
         run: grep -rsE 'ip_forward|all.forwarding' /etc/sysctl.conf /etc/sysctl.d /usr/lib/sysctl.d
     notes: ["If forwarding is enabled and the sender gets an ICMP error, the cause is probably a missing route."]
     sources: [https://docs.kernel.org/networking/ip-sysctl.html]
@@ -106,8 +107,9 @@ findings:
     evidence:
       kernel: {value: flow_route.forth.reason, label: Kernel error}
     manual_steps:
-      - text: Look up the route to the destination
-        run: "ip route get {target}"
+      - text: Compare the routes with the network configuration
+        command: show routes
+        run: ip route get {target}
       - when: size(missing) > 0 && d.expected != ""
         text: If {d.expected} is meant to supply this route, start it
     notes: ["If a route exists but traffic is still lost, the gateway may be down."]
@@ -181,7 +183,8 @@ findings:
       expected_gateway: {value: d.expected, label: Working gateway}
       used_by: {value: d.witnesses, label: Used by}
     manual_steps:
-      - text: "Show the route, and change its gateway to {d.expected}, also in the network configuration"
+      - text: Change the route's gateway to {d.expected}, also in the network configuration
+        command: show routes {d.target}
         run: "ip route get fibmatch {d.target}"
     notes: ["If other hosts use the same gateway, the route is right, and the gateway is down or has lost its address."]
     sources: [ip-route(8)]
@@ -236,6 +239,7 @@ findings:
       type: {value: d.actual, label: Type}
     manual_steps:
       - text: List the routes that match, and find out who added this one before you replace it
+        command: show routes {d.target}
         run: 'ip -{ip_version} route show table all match {d.target}'
     explains: [path-no-route, path-answers-refused, path-source-refused, path-forwarding-off]
     notes: ["`ip route get` reports a blackhole route only as \"Invalid argument\"."]
@@ -296,6 +300,7 @@ findings:
       interface: {value: d.interface, label: Its interface}
     manual_steps:
       - text: Compare the rules with the network configuration, and restore the missing one
+        command: show routes
         run: 'ip -{ip_version} rule show'
     explains: [path-no-route, path-answers-refused]
     notes: ["A leftover table is not reported while the packets reach their destination through another one."]
@@ -379,7 +384,6 @@ findings:
             notes: This restores connectivity to one peer only. The subnets still overlap.
     manual_steps:
       - text: Give {lookup.interface} an unused subnet (for Docker, set default-address-pools), or correct its netmask
-        run: ip addr show dev {lookup.interface}
     notes: ["If no packets arrive from the peer at all, it may really be on this subnet and be powered off."]
     sources: [ip-route(8), "https://docs.docker.com/engine/network/#subnet-allocation"]
 
@@ -407,6 +411,7 @@ findings:
       kernel: {value: flow_route.back.reason, label: Kernel error}
     manual_steps:
       - text: Show this host's routes
+        command: show routes
         run: 'ip -{flow_route.ip_version} route show'
     notes:
       - >-

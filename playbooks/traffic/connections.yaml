@@ -66,7 +66,13 @@ findings:
     inspect:
       - {run: "ss -tuanop | grep -F -- {f.to} | head", netns: f.netns}
     manual_steps:
-      - text: Capture the traffic to see what is sent and what comes back
+      - when: f.direction == "outbound" && f.protocol == "tcp"
+        text: Capture the headers to see what is sent and what comes back
+        command: path {f.endpoint} --capture
+        run: tcpdump -ni any -c 40 icmp or icmp6 or port {f.port}
+        netns: f.netns
+      - when: f.direction != "outbound" || f.protocol != "tcp"
+        text: Capture the traffic to see what is sent and what comes back
         run: "tcpdump -ni any -c 40 icmp or icmp6 or port {f.port}"
         netns: f.netns
       - text: >-
@@ -129,7 +135,9 @@ findings:
     manual_steps:
       - text: "Raise {l.limit_setting}, and reload {l.name}"
       - text: Check which clients are holding the connections, in case they are slow or leaking them
-        run: "nsenter -t {l.pid} -n ss -tn state established sport = :{l.port}"
+        command: show connections local={l.port} state=established
+        run: ss -tn state established sport = :{l.port}
+        netns: l.netns
     explains:
       - limit-logged
       - clients-not-accepted

@@ -334,6 +334,7 @@ findings:
       - text: >-
           Compare the TCP buffer and window scaling settings on both hosts. An application that sets its own buffer size
           turns autotuning off
+        command: show sysctls key=tcp_window_scaling,tcp_rmem,tcp_wmem,tcp_moderate_rcvbuf
         run: sysctl net.ipv4.tcp_window_scaling net.ipv4.tcp_rmem net.ipv4.tcp_wmem net.ipv4.tcp_moderate_rcvbuf
     notes:
       - "If the window is zero or keeps changing, the receiving process is reading too slowly. See `receiver-stalls`."

@@ -159,6 +159,7 @@ findings:
         run: top -b -n 1 | head -n 20
       - when: "!not_running"
         text: Find the firewall rule that drops outgoing IP protocol 112 (VRRP)
+        command: show firewall
         run: nft list ruleset || {save_rules}
       - text: Check whether adverts are leaving the host (requires tcpdump)
         run: timeout 10 tcpdump -lpnn -i {i.interface} proto 112

@@ -81,7 +81,7 @@ def format_card_text(plan: Plan) -> str:
 def _list_card_lines(plan: Plan | Undo, risk: Risk) -> Iterator[str]:
     lines = [("Does", line) for line in getattr(plan, "told", ())]
     if isinstance(plan, Plan):
-        lines += [("Runs", line) for line in list_readable_commands(plan)]
+        lines += [("Runs", line) for line in list_readable_commands(plan)] + [("Why", plan.why)]
     limits = [("Risk", risk), ("Impact", plan.impact), ("Does not fix", plan.not_fixed)]
     yield from (plan.title, plan.does)
     closing_lines = [("To keep it", getattr(plan, "keep", "")), ("Result", plan.done)]

@@ -98,14 +98,14 @@ def test_causes_are_listed_by_severity_before_any_detail() -> None:
 
 
 def test_symptoms_are_folded_under_the_cause_that_explains_them() -> None:
-    output = render_text(make_report(make_three_cause_host()))
+    output = render_text(make_report(make_three_cause_host()), verbose=True)
     assert "explains 2 more findings: s1, s4" in output
     assert "sym1" not in output
 
 
 def test_evidence_is_compact_and_omits_empty_values() -> None:
     finding = make_finding(evidence={"recv_q": 129, "rate": 41.26, "pod": "", "names": ["a", "b"], "none": None})
-    output = render_text(make_report(host(status=Status.CRITICAL, findings=(finding,))))
+    output = render_text(make_report(host(status=Status.CRITICAL, findings=(finding,))), verbose=True)
     assert "recv_q: 129 · rate: 41.3 · names: a, b" in [line.strip() for line in output.splitlines()]
 
 
@@ -127,17 +127,19 @@ def test_finding_shows_impact_cause_steps_and_evidence_in_order() -> None:
         units=UNITS,
         by_hand=(ManualStep(say="See " + "what it waits for " * 6, run=COMMAND), ManualStep(say="Ask", on="gw-2")),
     )
-    lines = render_text(make_report(host(status=Status.CRITICAL, findings=(finding,))), crop=False).splitlines()
+    lines = render_text(
+        make_report(host(status=Status.CRITICAL, findings=(finding,))), crop=False, verbose=True
+    ).splitlines()
     assert lines[1].strip() == "✖ shop drops about 500 connections a second  accept-queue-overflow"
     assert lines[2].strip() == "The accept queue on :80 is full (128/128)."
     output = " ".join(" ".join(lines).split())
-    assert "full (128/128). manual steps 1. See what it waits for" in output
+    assert "full (128/128). next steps 1. See what it waits for" in output
     assert (
         "2. Ask, on gw-2 Dropped: about 27,000 connections a second · Filled: 93.4 % · Waiting: 1 connection · "
         "Answers: no · Process ids: 4711 · other: 3"
     ) in output
     assert f"       {COMMAND}" in lines, "a command is whole and alone on its line"
-    assert all(len(line.rstrip()) <= 80 for line in lines if COMMAND not in line)
+    assert all(len(line.rstrip()) <= 80 for line in lines if COMMAND not in line and "netdiag " not in line)
 
 
 def test_fix_shows_its_risk_and_limitations_before_its_command() -> None:
@@ -181,9 +183,27 @@ def test_undecided_checks_are_grouped_under_their_shared_reason() -> None:
     assert "healthy" not in output
 
 
+def test_shell_equivalents_and_evidence_need_all() -> None:
+    step = ManualStep(say="List the routes", run="ip route", command="show node-3 routes")
+    report = make_report(host(status=Status.CRITICAL, findings=(make_finding(by_hand=(step,), evidence={"mtu": 9}),)))
+    for verbose, expected in ((False, [True, False, False]), (True, [True, True, True])):
+        output = render_text(report, verbose=verbose)
+        assert [text in output for text in ("netdiag show node-3 routes", "ip route", "mtu: 9")] == expected
+
+
+def test_steps_do_not_repeat_the_fix() -> None:
+    finding = make_finding(by_hand=(ManualStep(say="Raise it", run="sysctl -w a=1"), ManualStep(say="Add workers")))
+    proposal = make_proposal(finding, commands=(("sysctl", "-w", "a=1"),))
+    report = make_report(host(status=Status.CRITICAL, findings=(finding,), proposals=(proposal,)))
+    assert "Add workers" not in render_text(report)
+    output = render_text(report, verbose=True)
+    assert "Add workers" in output
+    assert "Raise it" not in output
+
+
 def test_repeated_finding_is_detailed_for_only_three_locations() -> None:
     findings = tuple(make_finding(fingerprint=f"f{n}", summary=f"queue of pod-{n:02} full") for n in range(30))
-    output = render_text(make_report(host(status=Status.CRITICAL, findings=findings)))
+    output = render_text(make_report(host(status=Status.CRITICAL, findings=findings)), verbose=True)
     assert "also in 27 more places:" in output
     assert "and 15 more: --format json" in output
 

@@ -17,10 +17,13 @@ from bot.core.trends.history import KernelSetting
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.leads import history
+from bot.engine.leads.causes import choose_minimums
+from bot.engine.leads.failures import Failure, describe_finding, omit_unrelated
 from bot.engine.leads.finder import MAX_SEARCHED_HOSTS, LeadFinder, list_leads
+from bot.engine.leads.listeners import find_neighbor_leads
 from bot.engine.leads.sysctls import choose_sysctl_probe
 from bot.probes import catalog
-from bot.probes._listings import sysctls
+from bot.probes._listings import queues, sysctls
 from bot.probes.config_edits import ConfigEditsFacts
 from bot.probes.net_config import NetConfigFacts
 from bot.probes.netns import Namespace, NetnsFacts
@@ -30,15 +33,19 @@ from tests.fakes.recorded import ReplayShell, states
 from tests.fakes.store import MemoryStore
 
 NOW = datetime(2030, 5, 13, tzinfo=UTC)
-PROBES = {**catalog(), sysctls.PROBE.name: sysctls.PROBE}
+PROBES = {**catalog(), sysctls.PROBE.name: sysctls.PROBE, queues.PROBE.name: queues.PROBE}
 LOGS = ShowRequest("web-1", "logs")
 
 
-def summarize(**facts: Any) -> list[str]:
-    """The leads of a host without findings."""
+def make_snapshot(**facts: Any) -> Snapshot:
     outcomes = {name: (PROBES[name].facts.model_validate(values),) for name, values in facts.items()}
-    leads = list_leads(Snapshot("web-1", NOW, 1, "", outcomes))
-    return [lead.summary for lead in select_leads(leads, Relevance.MEDIUM)]
+    return Snapshot("web-1", NOW, 1, "", outcomes)
+
+
+def summarize(**facts: Any) -> list[str]:
+    """The unusual observations on a host."""
+    leads = list_leads(make_snapshot(**facts))
+    return [lead.summary for lead in select_leads(lead for lead in leads if lead.relevance >= Relevance.MEDIUM)]
 
 
 def make_sysctls(values: dict[str, str]) -> dict[str, Any]:
@@ -131,10 +138,60 @@ def test_a_changed_sysctl_is_one_lead() -> None:
     assert lead.summary.startswith("It is 0. The change from 1")
 
 
-def test_only_the_newest_fresh_edit_of_a_daemon_is_a_lead_on_a_healthy_host() -> None:
-    edits = {"/etc/resolv.conf": 5, "/etc/nginx/nginx.conf": 60, "/etc/haproxy/haproxy.cfg": 30}
-    assert summarize(config_edits={"seconds_ago": edits}) == ["/etc/haproxy/haproxy.cfg was modified 30 s ago"]
-    assert not summarize(config_edits={"seconds_ago": {"/etc/nginx/nginx.conf": 3600}})
+EDITED_FILES = (
+    "resolv.conf",
+    "ufw/user.rules",
+    "netplan/01.yaml",
+    "nginx/nginx.conf",
+    "caddy/Caddyfile",
+    "sysctl.conf",
+)
+TUNED_SYSCTLS = {"net.ipv4.tcp_rmem": "4096 4096 4096", "net.ipv4.tcp_syncookies": "0"}
+
+
+@pytest.mark.parametrize(
+    ("fields", "servers", "expected"),
+    [
+        (None, [], ""),
+        ({"playbook": "dns"}, [], "resolv.conf"),
+        ({"scope": {"kind": "unanswered"}}, ["nginx"], "tcp_syncookies user.rules 01.yaml"),
+        ({"scope": {"kind": "stalled"}}, [], "tcp_rmem user.rules 01.yaml"),
+        ({"playbook": "http"}, [], ""),
+        ({"playbook": "http"}, ["caddy"], "Caddyfile"),
+        ({"playbook": "traffic", "scope": {"log": "/var/log/nginx/error.log"}}, [], "nginx.conf"),
+    ],
+)
+def test_a_setting_is_a_lead_only_for_a_failure_that_it_could_affect(
+    fields: dict[str, Any] | None, servers: list[str], expected: str
+) -> None:
+    edits = {f"/etc/{path}": 30 for path in EDITED_FILES}
+    leads = list_leads(make_snapshot(config_edits={"seconds_ago": edits}, all_sysctls=make_sysctls(TUNED_SYSCTLS)))
+    failures = (
+        [describe_finding(make_finding(summary="it fails", scope={}).model_copy(update=fields))] if fields else []
+    )
+    subjects = [lead.summary.split()[0] for lead in omit_unrelated(leads, failures, servers)]
+    assert [subject.rpartition("/")[2].removeprefix("net.ipv4.") for subject in subjects] == expected.split()
+
+
+def test_a_failed_unit_comes_before_its_modified_file() -> None:
+    unit = {"name": "caddy.service", "state": "failed", "detail": "failed", "result": "exit-code", "seconds_ago": 60}
+    edits = {"/etc/caddy/Caddyfile": 5, "/etc/nginx/nginx.conf": 5}
+    leads = list_leads(make_snapshot(unit_states={"units": [unit]}, config_edits={"seconds_ago": edits}))
+    selected = select_leads(omit_unrelated(leads, []), Relevance.MEDIUM)
+    assert [lead.summary.split()[0] for lead in selected] == ["caddy.service", "/etc/caddy/Caddyfile"]
+
+
+def test_a_closed_port_leads_to_the_neighbor_that_has_it_open() -> None:
+    queue = {"listener": "0.0.0.0:5432", "waiting": 0, "backlog": 9, "process": "postgres[7]", "place": "db"}
+    snapshot = make_snapshot(all_queues={"read": 1, "queues": [queue, queue | {"listener": "0.0.0.0:15432"}]})
+    closed = Failure(frozenset(), "shop", port=5432, is_closed=True)
+    (lead,) = find_neighbor_leads(snapshot, [closed, replace(closed, port=80), replace(closed, is_closed=False)])
+    assert lead.summary.endswith("namespace of shop, but open in that of db (postgres[7] on 0.0.0.0:5432)")
+    assert lead.command == "show web-1 queues 5432"
+
+
+def test_a_healthy_result_of_selected_playbooks_gets_no_leads() -> None:
+    assert not choose_minimums(make_report(host()).model_copy(update={"partial": True}), {})
 
 
 @pytest.mark.parametrize(
@@ -217,7 +274,6 @@ async def test_a_proven_cause_on_one_host_leaves_the_others_without_leads(findin
     [
         ("/etc/resolv.conf", "show web-1 dns"),
         ("/etc/frr/ospfd.conf", "show web-1 routes"),
-        ("/etc/sysctl.d/10-tuning.conf", "show web-1 sysctls"),
         ("/etc/dnsmasq.d/lan.conf", "show web-1 services dnsmasq"),
     ],
 )

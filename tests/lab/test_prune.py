@@ -181,7 +181,7 @@ async def test_a_dead_server_is_removed_although_clients_send_to_it(director: Di
     await director.set_up(name)
     before = await director.read_options(name)
     record = await director.request(name)
-    assert "is dead" in record.change.plan.impact
+    assert "is dead" in record.change.plan.why
     assert CASES[name].says in record.change.plan.impact
     record = await director.apply(record)
     assert record.state is ChangeState.DONE, record.reason

@@ -1,6 +1,6 @@
 """The shipped playbooks, their cases and their pages: read once, when a test first needs them."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from functools import cache, wraps
 from pathlib import Path
 from typing import Any
@@ -12,6 +12,7 @@ from bot.adapters.files.playbooks.finding_pages import build_finding_pages
 from bot.adapters.files.playbooks.load import load_playbooks, read_specs
 from bot.core.playbook.case import PlaybookCase
 from bot.core.playbook.playbook import Playbook
+from bot.core.report.report import HostReport
 from bot.probes import catalog as probe_catalog
 
 DIRECTORY = Path(__file__).parents[2] / "playbooks"
@@ -51,6 +52,14 @@ def load_shipped() -> Mapping[str, Playbook]:
 def read_cases(playbook: str) -> Mapping[Path, PlaybookCase]:
     """The cases of a playbook, by file."""
     return {file: read_case(file) for file in list_case_files(DIRECTORY / "cases" / playbook)}
+
+
+def diagnose_cases(playbook: str) -> Sequence[tuple[str, HostReport]]:
+    """What is found in each case of a playbook, with the name of the case."""
+    return [
+        (file.stem, cases.diagnose_case(case, file, load_shipped()[playbook], PROBES))
+        for file, case in read_cases(playbook).items()
+    ]
 
 
 @cache

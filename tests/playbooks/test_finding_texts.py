@@ -2,18 +2,16 @@
 
 import re
 import shlex
-from collections.abc import Sequence
 
 import pytest
 
-from bot.adapters.files.playbooks.cases import diagnose_case
 from bot.blockkit import find_violations
 from bot.core.playbook.file_format import EvidenceSpec, FindingSpec
 from bot.core.playbook.lint_messages import MAX_IMPACT_LENGTH
-from bot.core.report.report import HostReport, Report
+from bot.core.report.report import Report
 from tests.adapters.slack.rendered import report_message
 from tests.fakes.notifications import notification_problems
-from tests.playbooks.shipped import PROBES, SPECS, load_shipped, read_cases
+from tests.playbooks.shipped import SPECS, diagnose_cases, read_cases
 
 FINDINGS = [finding for spec in SPECS.values() for finding in spec.findings]
 MAX_COMMAND_CHARS = 110
@@ -30,14 +28,6 @@ def has_all_texts(finding: FindingSpec) -> bool:
 
 def test_every_shipped_finding_has_all_its_text_fields() -> None:
     assert [finding.id for finding in FINDINGS if not has_all_texts(finding)] == []
-
-
-def diagnose_cases(playbook: str) -> Sequence[tuple[str, HostReport]]:
-    """What is found in each case of a playbook, with the name of the case."""
-    return [
-        (file.stem, diagnose_case(case, file, load_shipped()[playbook], PROBES))
-        for file, case in read_cases(playbook).items()
-    ]
 
 
 @pytest.mark.exhaustive(quick=2)

@@ -101,16 +101,20 @@ def wrap_title(text: str, inches: float, size: float) -> list[str]:
 
 
 class Canvas:
-    """A figure with a background. Positions are inches from the upper left corner."""
+    """A figure with a background. Positions are inches from the upper left corner.
 
-    def __init__(self, height: float) -> None:
+    Every picture has the same width in pixels, so a smaller `width` makes its text larger.
+    """
+
+    def __init__(self, height: float, width: float = WIDTH) -> None:
+        self.width = width
         self.height = min(height, HEIGHT_MAX)
-        self.figure = Figure(figsize=(WIDTH, self.height), dpi=DPI, facecolor=BACKGROUND)
+        self.figure = Figure(figsize=(self.width, self.height), dpi=DPI * WIDTH / width, facecolor=BACKGROUND)
         FigureCanvasAgg(self.figure)
         self.paper = self.figure.add_axes((0, 0, 1, 1))
-        self.paper.set(xlim=(0, WIDTH), ylim=(self.height, 0))
+        self.paper.set(xlim=(0, self.width), ylim=(self.height, 0))
         self.paper.axis("off")
-        size = (WIDTH - 0.02, self.height - 0.02)
+        size = (self.width - 0.02, self.height - 0.02)
         self.paper.add_patch(FancyBboxPatch((0.01, 0.01), *size, boxstyle="square,pad=0", fc=BACKGROUND, ec=BORDER))
 
     def write(
@@ -130,8 +134,8 @@ class Canvas:
         self.paper.text(x, y, label, fontproperties=font, color=color, ha=align, va="center_baseline")
 
     def draw_heading(self, title: str, subtitle: str) -> None:
-        self.write(0.22, 0.27, shorten_to_width(title, WIDTH - 0.44, 12, bold=True), 12, bold=True)
-        self.write(0.22, 0.52, shorten_to_width(subtitle, WIDTH - 0.44, 8.5), 8.5, color=MUTED)
+        self.write(0.22, 0.27, shorten_to_width(title, self.width - 0.44, 12, bold=True), 12, bold=True)
+        self.write(0.22, 0.52, shorten_to_width(subtitle, self.width - 0.44, 8.5), 8.5, color=MUTED)
 
     def draw_squares(self, cells: Iterable[tuple[float, float, StatusStyle]], side: float) -> None:
         centers_by_style: dict[StatusStyle, list[tuple[float, float]]] = {}
@@ -146,7 +150,7 @@ class Canvas:
                 self.paper.scatter(xs, ys, s=(side_points * 0.56) ** 2, marker=marker, color=style.mark, linewidths=0)
 
     def axes(self, left: float, top: float, width: float, height: float) -> Axes:
-        box = (left / WIDTH, 1 - (top + height) / self.height, width / WIDTH, height / self.height)
+        box = (left / self.width, 1 - (top + height) / self.height, width / self.width, height / self.height)
         axes = self.figure.add_axes(box)
         axes.set_facecolor("none")
         for side in ("top", "right", "left"):

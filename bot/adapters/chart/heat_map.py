@@ -3,7 +3,7 @@
 from datetime import tzinfo
 from math import ceil, sqrt
 
-from bot.adapters.chart.canvas import INK, MUTED, STATUS, WIDTH, Canvas, measure_width, shorten_to_width
+from bot.adapters.chart.canvas import INK, MUTED, STATUS, Canvas, measure_width, shorten_to_width
 from bot.adapters.chart.fonts import make_drawable
 from bot.adapters.chart.layout import HeatMap
 from bot.adapters.chart.text import add_zone_name, format_host_count, format_time
@@ -11,13 +11,15 @@ from bot.core.report.order import WORST_FIRST
 from bot.core.sweep.digest import Digest
 from bot.core.text import format_count
 
+WIDTH = 4.0
+"""Inches. It is narrower than the other pictures, because a digest is often read on a phone."""
 MARGIN = 0.22
-NAME_WIDTH = 1.6
+NAME_WIDTH = 1.1
 """Largest width of the host names, in inches."""
 ROW_HEIGHT = 0.235
 CELL_INCHES = 0.205
 MAX_SQUARE_INCHES = 0.19
-MAX_AREA = 12.0
+MAX_AREA = 2.4
 """Largest area of the hosts that have no row, in square inches."""
 
 
@@ -33,7 +35,7 @@ def draw(fleet: HeatMap, digest: Digest, title: str, zone: tzinfo) -> bytes:
         packed_end = packed_top + side * ceil(len(fleet.packed) / columns)
     else:
         packed_end = rows_end
-    canvas = Canvas(packed_end + 0.5)
+    canvas = Canvas(packed_end + 0.5, WIDTH)
     canvas.draw_heading(
         f"{title}: {format_host_count(fleet.total)}", add_zone_name(format_time(digest.due, zone), zone)
     )
@@ -70,7 +72,7 @@ def _draw_rows(canvas: Canvas, fleet: HeatMap, top: float) -> None:
     left = MARGIN + name_width
     cells_right = left + CELL_INCHES * fleet.sweeps
     canvas.write(cells_right - CELL_INCHES / 2, top - 0.15, "now", 7.5, color=MUTED, align="center")
-    if fleet.sweeps > 3:  # noqa: PLR2004 - with fewer, the two labels would overlap
+    if fleet.sweeps > 4:  # noqa: PLR2004 - with fewer, the two labels would overlap
         ago = format_count(fleet.sweeps - 1, "sweep")
         canvas.write(left, top - 0.15, f"{ago} ago", 7.5, color=MUTED)
     cells = []
@@ -101,4 +103,4 @@ def _draw_legend(canvas: Canvas, fleet: HeatMap) -> None:
         label = f"{fleet.counts.get(status, 0):,} {status}"
         canvas.draw_squares([(x, y - 0.085, STATUS[status])], 0.17)
         canvas.write(x + 0.23, y, label, 8)
-        x += 0.5 + measure_width(label, 8)
+        x += 0.34 + measure_width(label, 8)

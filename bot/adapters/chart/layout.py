@@ -10,7 +10,7 @@ from bot.core.sweep.digest import Digest
 from bot.core.trends.history import MeasureCurve
 
 MAX_ROWS = 12
-MAX_SWEEPS = 14
+MAX_SWEEPS = 7
 MAX_CURVES = 5
 DROPS_RANK = 0.5
 """A drop rate has no limit. If it is not zero, it ranks like a measure that is half full."""

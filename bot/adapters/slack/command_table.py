@@ -33,6 +33,7 @@ from bot.core.faults import silence
 _NO_ARGUMENTS = Arguments("", syntax.parse_nothing, collectors.collect_nothing)
 _IN_THREAD = Arguments("", syntax.parse_thread_command, collectors.collect_nothing)
 _TARGET = Arguments("TARGET", TargetSyntax(), collectors.collect_target)
+_TABLE = Arguments("TARGET [FILTER]", show_syntax.parse_table, collectors.collect_target)
 _TARGET_FILTER = Arguments("[TARGET]", TargetSyntax(required=False), collectors.collect_filter)
 _CHANGE_FILTER = Arguments("[TARGET|ID]", TargetSyntax(required=False), collectors.collect_change_filter)
 _ID = Arguments("ID", control_syntax.parse_id)
@@ -132,7 +133,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         group=HelpGroup.INSPECT,
         label="Count socket fds",
         example="sockets web-1",
-        arguments=_TARGET,
+        arguments=_TABLE,
         keywords=(
             "socket|fd|descriptor|file-descriptor|open-file|lsof|netstat|ss",
             "count|how-many|number|most|top socket|fd|descriptor|file-descriptor|open-file|connection",
@@ -143,7 +144,6 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.runs.run(request.job),
         kind=JobKind.RUN,
         terminal="sockets",
-        essential=True,
     ),
     CommandSpec(
         name="queues",
@@ -151,13 +151,12 @@ COMMANDS: tuple[CommandSpec, ...] = (
         group=HelpGroup.INSPECT,
         label="Check listen queues",
         example="queues web-1",
-        arguments=_TARGET,
+        arguments=_TABLE,
         keywords=("queue|listen-queues|accept-queue|backlog|listener|listening", "listen-queue !<exact-playbook>"),
         access=Access.GUEST,
         handler=lambda bot, request: bot.runs.run(request.job),
         kind=JobKind.RUN,
         terminal="queues",
-        essential=True,
     ),
     CommandSpec(
         name="sysctl",
@@ -235,7 +234,6 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
-        essential=True,
     ),
     CommandSpec(
         name="drain",
@@ -253,7 +251,6 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
-        essential=True,
     ),
     CommandSpec(
         name="timeouts",
@@ -267,7 +264,6 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
-        essential=True,
     ),
     CommandSpec(
         name="restart",
@@ -285,7 +281,6 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
-        essential=True,
     ),
     CommandSpec(
         name="script",
@@ -345,7 +340,6 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.changes.link_pending(request.command.target),
         aliases=("deny", "reject"),
         terminal="changes list --pending",
-        essential=True,
     ),
     CommandSpec(
         name="rollback",
@@ -407,7 +401,6 @@ COMMANDS: tuple[CommandSpec, ...] = (
         kind=JobKind.CONTROL,
         terminal="resume",
         overview="status",
-        essential=True,
         reserved=True,
     ),
     CommandSpec(
@@ -537,7 +530,6 @@ COMMANDS: tuple[CommandSpec, ...] = (
         access=Access.MEMBER,
         handler=lambda bot, request: bot.changes.show_audit_log(request.origin, request.command),
         terminal="audit list",
-        essential=True,
         reserved=True,
     ),
     CommandSpec(

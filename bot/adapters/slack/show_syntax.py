@@ -1,6 +1,7 @@
 """Reads a request for `show`: its exact syntax, a shell command such as `ip route`, or a sentence."""
 
 import re
+import shlex
 from collections.abc import Iterator
 from itertools import takewhile, zip_longest
 
@@ -9,6 +10,7 @@ from bot.adapters.slack.phrasing.collectors import find_target
 from bot.adapters.slack.phrasing.patterns import is_topic
 from bot.adapters.slack.phrasing.sentence import Kind, Sentence, Token
 from bot.adapters.slack.phrasing.vocabulary import CHECK, DAEMONS, EXCLUSIONS, HEALTH, SHOW, SYMPTOM
+from bot.adapters.slack.syntax import TargetSyntax
 from bot.adapters.slack.typed_names import (
     AmbiguousCommand,
     TypedNames,
@@ -45,6 +47,7 @@ _NAMESPACE_WORDS = ("pod", "container", "netns", "namespace")
 _NEGATING_WORDS = EXCLUSIONS | {"aren't", "isn't", "non"}
 _VALUE_KINDS = (Kind.ENDPOINT, Kind.ADDRESS, Kind.NUMBER, Kind.INTERFACE, Kind.KEY, Kind.NAME)
 _MODIFYING_ARGUMENT = re.compile(r"-.*|add|append|change|del|delete|down|flush|replace|set")
+_TABLE_FILTER = re.compile(r"[\d.:/,]+|\w+!?=.+")
 _SENTENCE_TOPICS = [topic for topic in TOPICS.values() if topic.keywords]
 """The other topics are commands too, and have their keywords in the command table."""
 
@@ -100,6 +103,14 @@ def parse_show(_word: CommandWord, text: str, names: TypedNames) -> Command:
 
 def _is_key(match: str) -> bool:
     return re.search(r"[\s=!,]", match) is None
+
+
+def parse_table(word: CommandWord, text: str, names: TypedNames) -> Command:
+    """Parse `TARGET [FILTER]`. A bare name is no filter here, because it may be the rest of a sentence."""
+    target, *filters = split_words(text) or [""]
+    if filters and names.find_target(target) and all(map(_TABLE_FILTER.fullmatch, filters)):
+        return parse_show(word, shlex.join((target, word.value, *filters)), names)
+    return TargetSyntax()(word, text, names)
 
 
 def _read_target(word: str, names: TypedNames) -> str:

@@ -1,7 +1,7 @@
 """`netdiag path FROM TO`: tests a connection and finds where it fails."""
 
 import os
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
@@ -25,6 +25,7 @@ from bot.cli.options import (
 from bot.cli.progress import show_progress
 from bot.cli.views.leads import render_leads
 from bot.cli.views.report import WIDTH, proposal_lines
+from bot.cli.views.steps import render_steps
 from bot.core.path.answer import (
     EXIT_STATUS,
     HOP_SYMBOLS,
@@ -40,8 +41,6 @@ from bot.core.path.answer import (
 )
 from bot.core.path.question import DEFAULT_ATTEMPTS, MAX_ATTEMPTS, parse_question
 from bot.core.path.timing import list_phases
-from bot.core.report.order import describe_step
-from bot.core.report.report import ManualStep
 from bot.core.text import format_count
 
 STATUS_STYLES = {PathStatus.OK: "green", PathStatus.SLOW: "yellow", PathStatus.BROKEN: "bold red"}
@@ -63,6 +62,7 @@ def path(
     inventory: InventoryOption = None,
     playbooks: PlaybooksOption = None,
     state: StateOption = None,
+    verbose: Annotated[bool, typer.Option("--all", help="Add shell commands, and the details of a fix.")] = False,
 ) -> None:
     """Test a connection, and find out where and why it fails.
 
@@ -101,11 +101,11 @@ def path(
     if output is Format.JSON:
         terminal.print_json(report.document())
     else:
-        terminal.stdout().print(render_path(report))
+        terminal.stdout().print(render_path(report, verbose=verbose))
     raise typer.Exit(EXIT_STATUS[report.status])
 
 
-def render_path(report: PathReport) -> Group:
+def render_path(report: PathReport, *, verbose: bool = False) -> Group:
     symbol = (f"{STATUS_SYMBOLS[report.status]} ", STATUS_STYLES.get(report.status, UNKNOWN_STYLE))
     parts: list[RenderableType] = [Text.assemble(symbol, (report.summary, "bold")), Text("")]
     if report.request:
@@ -114,11 +114,13 @@ def render_path(report: PathReport) -> Group:
     parts += [Text(f"  checked  {line}") for line in report.observations]
     parts += [Text.assemble(("  ? ", UNKNOWN_STYLE), line) for line in report.unknown]
     if report.proposals:
-        fix_lines = (line for proposal in report.proposals for line in proposal_lines(proposal))
+        fix_lines = (line for proposal in report.proposals for line in proposal_lines(proposal, verbose=verbose))
         parts += [Text(""), Constrain(Group(*fix_lines), WIDTH)]
     if report.capture:
         parts += _render_capture(report.capture)
-    return Group(*parts, *_render_steps(list_manual_steps(report)), *render_leads(report.leads, report.leads_unread))
+    if steps := list_manual_steps(report):
+        parts += [Text(""), Constrain(Group(*render_steps(steps, 1, verbose=verbose)), WIDTH)]
+    return Group(*parts, *render_leads(report.leads, report.leads_unread))
 
 
 def _render_capture(capture: PathCapture) -> Iterator[RenderableType]:
@@ -141,12 +143,3 @@ def _render_hops(report: PathReport) -> RenderableType:
         name = Text.assemble((HOP_SYMBOLS[hop.state], HOP_STYLES.get(hop.state, UNKNOWN_STYLE)), f" {format_hop(hop)}")
         table.add_row(name, Text(hop.role, "dim"), describe_hop(report, hop))
     return terminal.indent_lines(table)
-
-
-def _render_steps(steps: Sequence[ManualStep]) -> Iterator[RenderableType]:
-    if steps:
-        yield Text("\n  manual steps", style="bold cyan")
-    for number, step in enumerate(steps, 1):
-        yield Text(f"  {number}. {describe_step(step)}")
-        if step.run:
-            yield Text(f"     {step.run}", no_wrap=True)

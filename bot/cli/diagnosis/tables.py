@@ -36,6 +36,13 @@ from bot.core.show import describe
 
 EXIT_USAGE = 2
 EXIT_UNKNOWN = 3
+FilterArgument = Annotated[
+    list[str] | None,
+    typer.Argument(
+        metavar="[FILTER] [netns=POD]",
+        help="Addresses, ports, states, names or FIELD=VALUE, each optionally after `not`; a pod or container.",
+    ),
+]
 _table_command = partial(
     cli.command, rich_help_panel="Diagnosis", epilog="Exit status: 0 success, 3 incomplete data, 2 a usage error."
 )
@@ -45,13 +52,7 @@ _table_command = partial(
 def show(
     target: TargetArgument,
     topic: Annotated[str, typer.Argument(metavar="[TOPIC]", help="Omit it to list the topics.")] = "",
-    words: Annotated[
-        list[str] | None,
-        typer.Argument(
-            metavar="[FILTER] [netns=POD]",
-            help="Addresses, ports, states, names or FIELD=VALUE, each optionally after `not`; a pod or container.",
-        ),
-    ] = None,
+    words: FilterArgument = None,
     *,
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
@@ -68,11 +69,14 @@ def show(
     if not topic:
         _print_topics()
         raise typer.Exit(EXIT_USAGE)
+    print_counts(topic, target, output, *_parse_filter(words), inventory=inventory, state=state)
+
+
+def _parse_filter(words: list[str] | None) -> tuple[str, str]:
     try:
-        match, netns = split_arguments(words or ())
+        return split_arguments(words or ())
     except RequestError as error:
         raise typer.BadParameter(str(error)) from None
-    print_counts(topic, target, output, match, netns, inventory=inventory, state=state)
 
 
 def _print_topics() -> None:
@@ -88,12 +92,13 @@ def sockets(
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
     state: StateOption = None,
+    words: FilterArgument = None,
 ) -> None:
     """Count each process's sockets against its file descriptor limit. For a diagnosis, use `netdiag diagnose`.
 
     Example: netdiag sockets node-3
     """
-    print_counts(CountedThing.SOCKETS, target, output, inventory=inventory, state=state)
+    print_counts(CountedThing.SOCKETS, target, output, *_parse_filter(words), inventory=inventory, state=state)
 
 
 @_table_command()
@@ -102,12 +107,13 @@ def queues(
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
     state: StateOption = None,
+    words: FilterArgument = None,
 ) -> None:
     """Show each listener's accept queue and its limit. For a diagnosis, use `netdiag diagnose`.
 
     Example: netdiag queues node-3
     """
-    print_counts(CountedThing.QUEUES, target, output, inventory=inventory, state=state)
+    print_counts(CountedThing.QUEUES, target, output, *_parse_filter(words), inventory=inventory, state=state)
 
 
 @_table_command()

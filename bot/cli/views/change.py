@@ -137,6 +137,7 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
     main_rows = (
         ("why", change.because),
         ("reason", change.reason),
+        ("measured", "" if change.others else change.plan.why),
         ("risk", _describe_hosts_with(change, lambda outline: f"{overall_risk(change)}: {outline.impact}")),
         ("rollback", _describe_hosts_with(change, lambda outline: outline.rollback or IRREVERSIBLE)),
         ("", auto_rollback_note),

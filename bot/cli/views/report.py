@@ -1,4 +1,4 @@
-"""Renders a report for the terminal. `verbose` adds all evidence and passed checks. Text from hosts is sanitized."""
+"""Renders a report for the terminal. `verbose` adds the evidence and all steps. Text from hosts is sanitized."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -6,18 +6,19 @@ from rich.console import Group, RenderableType
 from rich.constrain import Constrain
 from rich.text import Text
 
-from bot.cli.terminal import STATUS_STYLES, Table, command_line, format_status, indent_lines
+from bot.cli.terminal import STATUS_STYLES, command_line, format_status, indent_lines
 from bot.cli.views.leads import render_leads
+from bot.cli.views.steps import render_steps
 from bot.cli.views.watch import watch_lines
 from bot.core.audit import format_command
 from bot.core.change.wording import describe_fix
 from bot.core.faults.expected import list_candidates
 from bot.core.report import order
 from bot.core.report.coverage import describe_all_clear, describe_coverage, describe_subjects, is_healthy, suggest_trace
+from bot.core.report.quoted_lines import QUOTED_LINES
 from bot.core.report.report import (
     Finding,
     HostReport,
-    ManualStep,
     OpenFinding,
     Proposal,
     Report,
@@ -34,8 +35,6 @@ MAX_DETAILED_HOSTS = 4
 """If more hosts than this have findings, all of them are shown in brief."""
 MAX_DETAILED_OCCURRENCES = 3
 MAX_NAMES = 12
-MAX_EVIDENCE = 6
-"""The number of evidence values that are shown. Playbooks list the most important ones first."""
 WIDTH = 80
 """Columns for the details of a cause. Only commands may be longer, so that they can be copied."""
 
@@ -85,10 +84,13 @@ def render_report(
     parts += map(_still_open_line, report.still_open[:MAX_NAMES])
     parts += (Text(f"· {sanitize_text(override, 1_000)}", style="dim") for override in order.describe_overrides(report))
     parts += render_leads(order.list_top_leads(report), order.list_unread_lead_sources(report))
-    return Group(*parts, *watch_lines(report, requested), *_suggest_next_steps(report))
+    return Group(*parts, *watch_lines(report, requested), *_suggest_next_steps(report, verbose=verbose))
 
 
-def _suggest_next_steps(report: Report) -> Iterator[RenderableType]:
+def _suggest_next_steps(report: Report, *, verbose: bool) -> Iterator[RenderableType]:
+    has_problems = any(finding.severity is not Severity.INFO for host in report.hosts for finding in host.findings)
+    if has_problems and not verbose:
+        yield Text("· for the evidence and all steps, add --all", style="dim")
     if is_healthy(report) and report.target:
         show = sanitize_text(ShowRequest(report.target, "TOPIC").to_text(), 1_000)
         yield Text(f"· for a failing connection: netdiag {sanitize_text(suggest_trace(report))}", style="dim")
@@ -206,7 +208,7 @@ def _host_section(
     info_findings = [finding for finding in roots if finding.severity is Severity.INFO]
     for group in order.group_same_findings(info_findings):
         yield indent_lines(_finding_line(group))
-        if detailed and group[0].short:
+        if detailed and group[0].short and (verbose or not groups):
             yield indent_lines(Text(sanitize_text(group[0].short, 600), style="dim"), 2)
     unknowns = order.reasons_for_unknown(host)
     yield from (indent_lines(_unknown_line(unknown)) for unknown in unknowns)
@@ -214,7 +216,7 @@ def _host_section(
         yield indent_lines(Text(f"→ checked without root: {sanitize_text(host.not_root, 600)}", style="dim"))
     if verbose:
         yield from _render_expected_commands(host)
-    if detailed or verbose:
+    if verbose or (detailed and (len(report.hosts) == 1 or not groups)):
         yield from _passed_checks_line(report, host, verbose=verbose)
 
 
@@ -272,56 +274,61 @@ def _cause_details(
 ) -> Iterator[RenderableType]:
     if add_blank_line:
         yield Text("")
-    for number, finding in enumerate(group[:MAX_DETAILED_OCCURRENCES]):
+    detailed_count = MAX_DETAILED_OCCURRENCES if verbose else 1
+    for number, finding in enumerate(group[:detailed_count]):
         yield indent_lines(_headline(finding, docs_url))
         cause = finding.short or finding.cause
         is_repeated = number > 0 and cause == (group[0].short or group[0].cause)
         if cause and not is_repeated:
             yield indent_lines(Text(sanitize_text(cause, 1200)), 2)
-        for proposal in order.proposals_for(host, finding):
-            yield from proposal_lines(proposal, approvers_by_change.get(proposal.change, ""))
-        for proposal in order.proposals_fixing_both(host, finding):
+        proposals = order.proposals_for(host, finding)
+        shared_proposals = order.proposals_fixing_both(host, finding)
+        for proposal in proposals:
+            yield from proposal_lines(proposal, approvers_by_change.get(proposal.change, ""), verbose=verbose)
+        for proposal in shared_proposals:
             yield indent_lines(Text.assemble(("fix  ", "bold cyan"), f"{proposal.change} above also applies here"), 2)
-        yield from _manual_steps(finding.by_hand)
-        if finding.evidence:
-            yield indent_lines(_evidence_line(host, finding, None if verbose else MAX_EVIDENCE), 2)
-        if finding.inspect:
-            yield indent_lines(Text("to confirm, as root:", style="dim"), 2)
-            yield from (command_line(command, 7) for command in finding.inspect)
-        symptoms = order.symptoms_of(host, finding)
-        if symptoms:
-            names = format_first_names(list(dict.fromkeys(part.id for part in symptoms)), MAX_NAMES)
-            yield indent_lines(Text(f"explains {format_count(len(symptoms), 'more finding')}: {names}", style="dim"), 2)
-    if len(group) > MAX_DETAILED_OCCURRENCES:
-        omitted_summaries = [sanitize_text(finding.summary, 160) for finding in group[MAX_DETAILED_OCCURRENCES:]]
-        yield indent_lines(Text(f"also in {format_count(len(omitted_summaries), 'more place')}:", style="dim"), 2)
-        yield from (indent_lines(Text(f"· {text}", style="dim"), 3) for text in omitted_summaries[:MAX_NAMES])
-        if len(omitted_summaries) > MAX_NAMES:
-            yield indent_lines(Text(f"· and {len(omitted_summaries) - MAX_NAMES} more: --format json", style="dim"), 3)
+        fixes = [proposal for proposal in (*proposals, *shared_proposals) if not proposal.refused]
+        if verbose or not fixes:
+            yield from render_steps(order.omit_proposed_steps(finding.by_hand, fixes), 2, verbose=verbose)
+        if verbose:
+            yield from _render_evidence(host, finding)
+        else:
+            lines = finding.evidence.get(QUOTED_LINES, ())
+            yield from (indent_lines(Text(f"log line: {sanitize_text(line, 400)}", style="dim"), 2) for line in lines)
+    yield from _render_other_places(host, group[detailed_count:])
 
 
-def _evidence_line(host: HostReport, finding: Finding, limit: int | None) -> Text:
+def _render_evidence(host: HostReport, finding: Finding) -> Iterator[RenderableType]:
+    if finding.evidence:
+        yield indent_lines(_evidence_line(host, finding), 2)
+    if finding.inspect:
+        yield indent_lines(Text("to confirm, as root:", style="dim"), 2)
+        yield from (command_line(command, 7) for command in finding.inspect)
+    if symptoms := order.symptoms_of(host, finding):
+        names = format_first_names(list(dict.fromkeys(part.id for part in symptoms)), MAX_NAMES)
+        yield indent_lines(Text(f"explains {format_count(len(symptoms), 'more finding')}: {names}", style="dim"), 2)
+
+
+def _render_other_places(host: HostReport, findings: Sequence[Finding]) -> Iterator[RenderableType]:
+    """One line for each further occurrence of a finding, and one for its fix."""
+    if findings:
+        yield indent_lines(Text(f"also in {format_count(len(findings), 'more place')}:", style="dim"), 2)
+    for finding in findings[:MAX_NAMES]:
+        yield indent_lines(Text(f"· {sanitize_text(finding.summary, 300)}", style="dim"), 3)
+        proposals = order.proposals_for(host, finding)
+        yield from (indent_lines(_fix_line(proposal), 4) for proposal in proposals if not proposal.refused)
+    if len(findings) > MAX_NAMES:
+        yield indent_lines(Text(f"· and {len(findings) - MAX_NAMES} more: --format json", style="dim"), 3)
+
+
+def _evidence_line(host: HostReport, finding: Finding) -> Text:
     """The evidence in one paragraph: `Dropped: 496 connections a second · Waiting: 129 connections`."""
     line = Text()
-    evidence_rows = order.describe_evidence(finding, host.sample_seconds)
-    for label, value in evidence_rows[:limit]:
+    for label, value in order.describe_evidence(finding, host.sample_seconds):
         if line:
             line.append(" · ", style="dim")
         line.append(f"{sanitize_text(label)}: ", style="dim").append(sanitize_text(value, 400))
-    omitted_count = len(evidence_rows[limit:]) if limit else 0
-    return line.append(f" · {omitted_count} more with --all", style="dim") if omitted_count else line
-
-
-def _manual_steps(steps: Sequence[ManualStep]) -> Iterator[RenderableType]:
-    """A numbered list. Each command has its own line, so that it can be copied."""
-    if steps:
-        yield indent_lines(Text("manual steps", style="bold cyan"), 2)
-    for number, step in enumerate(steps, start=1):
-        line = Table.grid(padding=(0, 1, 0, 0))
-        line.add_row(f"{number}.", sanitize_text(order.describe_step(step), 700))
-        yield indent_lines(line, 2)
-        if step.run:
-            yield command_line(step.run, 7)
+    return line
 
 
 def _fix_line(proposal: Proposal) -> Text:
@@ -329,13 +336,15 @@ def _fix_line(proposal: Proposal) -> Text:
     return Text.assemble(("fix  ", "bold cyan"), f"{fix}: ", (f"netdiag approve {proposal.change}", "bold"))
 
 
-def proposal_lines(proposal: Proposal, approvers: str = "") -> Iterator[RenderableType]:
+def proposal_lines(proposal: Proposal, approvers: str = "", *, verbose: bool = True) -> Iterator[RenderableType]:
+    """Without `verbose`, it has what an approval card has: the commands, the risk, and what the fix leaves open."""
     if proposal.refused:
         reason = f"{proposal.action}: {sanitize_text(proposal.refused, 600)}"
         yield indent_lines(Text.assemble(("no fix proposed  ", "yellow"), reason), 2)
         return
     yield indent_lines(Text.assemble(("fix  ", "bold cyan"), (sanitize_text(describe_fix(proposal), 400), "bold")), 2)
-    yield from (indent_lines(Text(sanitize_text(text, 1_000)), 4) for text in (proposal.does, proposal.say) if text)
+    explanations = filter(None, (proposal.does, proposal.say) if verbose else ())
+    yield from (indent_lines(Text(sanitize_text(text, 1_000)), 4) for text in explanations)
     rollback_note = "can be rolled back" if proposal.reversible else "cannot be rolled back"
     details = (
         ("", f"{proposal.risk} risk: {proposal.impact}; {rollback_note}"),

@@ -349,7 +349,9 @@ def _format_steps(steps: Sequence[ManualStep]) -> tuple[str, ...]:
     lines = []
     for step in steps[:MAX_EVIDENCE]:
         line = order.describe_step(step)
-        if step.run:
+        if step.command:
+            line = f"{step.say}: netdiag {step.command}"
+        elif step.run:
             line += f": {step.run}"
         lines.append(_truncate(line))
     return tuple(lines)

@@ -146,6 +146,8 @@ class Plan(FrozenModel):
     """For `replan`: what else the card says that the change affects, as in "systemd also restarts shop.service"."""
     until_restart: str = _omit_if_empty()
     """What stays as it is until a restart, as a sentence. The card and the result show it, unless a restart follows."""
+    why: str = _omit_if_empty()
+    """What netdiag has measured that justifies the change, as a sentence. The card shows it with the reason."""
 
     @property
     def old_state(self) -> tuple[HostCheck, ...]:

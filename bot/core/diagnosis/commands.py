@@ -6,7 +6,10 @@ from collections.abc import Iterable
 from bot.core.cel.functions import HOST_NETNS
 from bot.core.cel.variables import VariableValues
 from bot.core.playbook.playbook import InspectRule, ManualStepRule
+from bot.core.playbook.template import MAX_LINE_LENGTH
+from bot.core.report.read_command import ReadCommand
 from bot.core.report.report import ManualStep
+from bot.core.text import sanitize_text
 from bot.core.visit.probe import Unknown
 
 _PROGRAM = re.compile(r"(?:^|[|;&]) *(?:nsenter -t \d+ -n )?(?:(?:watch -n|timeout) \S+ )?([\w-]+)")
@@ -19,11 +22,16 @@ def render_manual_steps(rules: Iterable[ManualStepRule], variables: VariableValu
     for rule in rules:
         text = rule.message.value(variables) if _applies(rule, variables) else ""
         if text and not isinstance(text, Unknown):
-            command = _render_command(rule, variables)
-            step = ManualStep(say=rule.message.render(variables), on=rule.on.render(variables), run=command)
+            step = ManualStep(
+                say=rule.message.render(variables),
+                on=rule.on.render(variables),
+                run=_render_command(rule, variables),
+                command=_render_read_command(rule, variables),
+            )
             # netdiag knows only the tools of the host that it has read.
-            if not step.on and (tool := _find_missing_tool(command, variables)):
-                step = ManualStep(say=f"{step.say} (needs {tool}, which this host lacks)", on="", run="")
+            if not step.on and (tool := _find_missing_tool(step.run, variables)):
+                note = "" if step.command else f" (needs {tool}, which this host lacks)"
+                step = ManualStep(say=step.say + note, command=step.command)
             steps.append(step)
     return tuple(steps)
 
@@ -40,6 +48,34 @@ def _find_missing_tool(command: str, variables: VariableValues) -> str | None:
 
 def _applies(rule: ManualStepRule | InspectRule, variables: VariableValues) -> bool:
     return rule.when is None or rule.when.evaluate(variables) is True
+
+
+def _render_read_command(rule: ManualStepRule, variables: VariableValues) -> str:
+    """Empty if a value or the network namespace is unknown, or if a value from the host could not be typed."""
+    words = rule.command.render_words(variables)
+    netns = _name_namespace(rule.netns.value(variables), variables) if rule.netns else ""
+    target = rule.on.value(variables) or variables.host
+    if not words or netns is None or not isinstance(target, str):
+        return ""
+    name, *arguments = words
+    if any(word.startswith("-") and word not in rule.command.source.split() for word in (target, *arguments)):
+        return ""  # a terminal would read it as an option
+    text = ReadCommand(name, target, tuple(arguments), netns).to_text()
+    return text if sanitize_text(text, MAX_LINE_LENGTH) == text else ""
+
+
+def _name_namespace(netns: object, variables: VariableValues) -> str | None:
+    """Empty for the host's, and the ID if the label would be ambiguous. None if it is unknown."""
+    if netns == HOST_NETNS:
+        return ""
+    namespaces = variables.values.get("netns", {}).get("namespaces", {})
+    if not isinstance(netns, str) or netns not in namespaces:
+        return None
+    if namespaces[netns]["host"]:
+        return ""
+    label: str = namespaces[netns]["label"]
+    is_unique = sum(other["label"] == label for other in namespaces.values()) == 1
+    return label if label and is_unique else netns
 
 
 def _render_command(rule: ManualStepRule | InspectRule, variables: VariableValues) -> str:

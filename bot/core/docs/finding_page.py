@@ -193,19 +193,22 @@ def _render_manual_steps(finding: FindingSpec, findings: Sequence[Finding]) -> I
             shown_instructions.append(step.say)
             list_marker = "-" if is_variant else f"{number}."
             yield from (f"{list_marker} {format_prose(step.say)}", "")
+            commands = [f"netdiag {step.command}"] if step.command else []
             if step.run:
-                for line in format_code_block([_hide_pids(step.run, finding)]):
+                commands.append(_hide_pids(step.run, finding))
+            if commands:
+                for line in format_code_block(commands):
                     yield f"    {line}"
                 yield ""
 
 
 def _fill_missing_command(step: ManualStep, findings: Sequence[Finding]) -> ManualStep:
     """A test case may lack a fact that the step's command needs. Another case then supplies the command."""
-    if step.run:
+    if step.run or step.command:
         return step
     for finding in findings:
         for other_step in finding.by_hand:
-            if other_step.say == step.say and other_step.run:
+            if other_step.say == step.say and (other_step.run or other_step.command):
                 return other_step
     return step
 

@@ -8,6 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from bot.core.hosts.host import HostFailure
 from bot.core.report.leads import Lead
+from bot.core.report.order import omit_proposed_steps
 from bot.core.report.report import Finding, ManualStep, Proposal, Role
 
 
@@ -152,6 +153,8 @@ class PathReport(_Value):
     """The sources of leads that could not be read, each with the reason."""
     unlogged: str = Field(default="", exclude_if=lambda reason: not reason)
     """Why the request is not in the audit log; empty if it is."""
+    other_steps: tuple[ManualStep, ...] = Field(default=(), exclude_if=lambda steps: not steps)
+    """The steps after `next_step`."""
 
     def document(self) -> Mapping[str, Any]:
         """The JSON document."""
@@ -203,22 +206,10 @@ def locate_cause(report: PathReport) -> tuple[PathHop, Finding] | None:
 def list_manual_steps(report: PathReport) -> tuple[ManualStep, ...]:
     """The manual steps for the cause, each with its host, without those that a proposed change covers."""
     if (hop_and_cause := locate_cause(report)) is None:
-        return (report.next_step,) if report.next_step else ()
+        return (report.next_step, *report.other_steps) if report.next_step else ()
     hop, cause = hop_and_cause
-    unrefused_proposals = [proposal for proposal in report.proposals if proposal.refused is None]
-    proposed_commands = {
-        _normalize_sysctl_keys(" ".join(argv)) for proposal in unrefused_proposals for argv in proposal.commands
-    }
-    return tuple(
-        step.model_copy(update={"on": step.on or format_hop(hop)})
-        for step in cause.by_hand
-        if _normalize_sysctl_keys(step.run) not in proposed_commands
-    )
-
-
-def _normalize_sysctl_keys(command: str) -> str:
-    """The command with dots in its keys: sysctl takes slashes, too."""
-    return command.replace("/", ".")
+    steps = omit_proposed_steps(cause.by_hand, report.proposals)
+    return tuple(step.model_copy(update={"on": step.on or format_hop(hop)}) for step in steps)
 
 
 def split_summary(report: PathReport) -> tuple[str, str]:

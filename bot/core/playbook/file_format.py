@@ -158,9 +158,12 @@ class ManualStepSpec(FrozenModel):
     on: str = ""
     """Template: the host to run it on, if not the affected one."""
     run: str = ""
-    """Template: the command. Values from the host are quoted for the shell."""
+    """Template: the shell command. Values from the host are quoted for the shell."""
     netns: CelSource | None = None
     """CEL: the network namespace to run it in. Default: the host's. For any other, netdiag adds `nsenter`."""
+    command: str = ""
+    """Template: a netdiag command that only reads, without the host and the namespace: `show routes {r.address}`. It is
+    a button in Slack, and `run` moves to the evidence."""
 
 
 class InspectSpec(FrozenModel):

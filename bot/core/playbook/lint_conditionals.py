@@ -14,7 +14,8 @@ def find_conditional_texts(spec: PlaybookSpec) -> Iterator[PlaybookError]:
     for number, finding in enumerate(spec.findings):
         for path, template in list_templates(finding):
             if any(is_code and has_conditional(text) for text, is_code in split_template(template)):
-                yield PlaybookError(("findings", number, *path), _COMMAND_ADVICE if path[-1] == "run" else _TEXT_ADVICE)
+                advice = _COMMAND_ADVICE if path[-1] in ("run", "command") else _TEXT_ADVICE
+                yield PlaybookError(("findings", number, *path), advice)
 
 
 def has_conditional(expression: str) -> bool:
@@ -42,6 +43,7 @@ def _list_texts(finding: FindingSpec) -> Iterator[tuple[PlaybookPath, TextSource
     for number, command in enumerate(finding.inspect):
         yield ("inspect", number, "run"), command.run
     for number, manual_step in enumerate(finding.manual_steps):
-        yield from ((("manual_steps", number, key), getattr(manual_step, key)) for key in ("text", "on", "run"))
+        for key in ("text", "on", "run", "command"):
+            yield ("manual_steps", number, key), getattr(manual_step, key)
     for number, fix in enumerate(finding.fixes):
         yield from ((("fixes", number, "steps", index, "notes"), step.notes) for index, step in enumerate(fix.steps))

@@ -9,6 +9,7 @@ from bot.core.playbook.file_format import OWNER_EVIDENCE, EvidenceSpec, FindingS
 from bot.core.playbook.lint_errors import PlaybookChecker, PlaybookPath
 from bot.core.playbook.playbook import FindingMessages, InspectRule, ManualStepRule
 from bot.core.playbook.template import Template, Text
+from bot.core.report.read_command import READ_COMMANDS
 from bot.core.report.report import EvidenceUnit
 
 MAX_IMPACT_LENGTH = 60
@@ -28,6 +29,7 @@ def compile_messages(
                 run=checker.template((*step_path, "run"), step.run, names),
                 when=checker.condition((*step_path, "when"), step.when, names),
                 netns=_compile_netns(checker, step_path, step.netns, names),
+                command=_compile_command(checker, (*step_path, "command"), step.command, names),
             )
         )
     return FindingMessages(
@@ -37,6 +39,15 @@ def compile_messages(
         units=_list_units(finding),
         manual=tuple(steps),
     )
+
+
+def _compile_command(checker: PlaybookChecker, path: PlaybookPath, source: str, names: VariableTypes) -> Template:
+    template = checker.template(path, source, names)
+    if source and source.partition(" ")[0] not in READ_COMMANDS:
+        checker.add_error(path, f"must start with one of {', '.join(READ_COMMANDS)}; use `run` for a shell command")
+    elif any(isinstance(part, str) and set(part) & set("'\"\\") for part in template.parts):
+        checker.add_error(path, "must not have quotes or backslashes: each value in braces is quoted automatically")
+    return template
 
 
 def _list_units(finding: FindingSpec) -> Mapping[str, EvidenceUnit]:

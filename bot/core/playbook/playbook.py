@@ -48,6 +48,7 @@ class ManualStepRule:
     run: Template
     when: Condition | None = None
     netns: Expression | None = None
+    command: Template = Template("", ())  # noqa: RUF009 - immutable
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +72,7 @@ class FindingMessages:
 
     @property
     def templates(self) -> tuple[Text, ...]:
-        step_templates = (part for step in self.manual for part in (step.message, step.on, step.run))
+        step_templates = (part for step in self.manual for part in (step.message, step.on, step.run, step.command))
         return (self.impact, self.resolved_text, self.short_cause, *step_templates)
 
 

@@ -75,6 +75,21 @@ class Template:
             pieces.append(text if is_literal else shlex.quote(text))
         return sanitize_text("".join(pieces), MAX_LINE_LENGTH)
 
+    def render_words(self, variables: VariableValues) -> list[str]:
+        """The text split at its own spaces, with each value unshortened. Empty if a value is unknown or empty."""
+        words = [""]
+        for part in self.parts:
+            if isinstance(part, str):
+                first, *others = part.split(" ")
+                words[-1] += first
+                words += others
+                continue
+            value = part.value(variables)
+            if isinstance(value, Unknown) or value in (None, ""):
+                return []
+            words[-1] += value if isinstance(value, str) else format_value(value)
+        return [word for word in words if word]
+
     def value(self, variables: VariableValues) -> Any:
         """The value for a parameter: typed for a single expression, otherwise text. Unknown if any part is."""
         if self.single_expression is not None:

@@ -43,6 +43,21 @@ class Relevance(IntEnum):
     """It may be the reason for what a finding reports, as a crashed container is for a closed port."""
 
 
+class Area(StrEnum):
+    """What a setting can affect, and what a failure can be caused by."""
+
+    DNS = "dns"
+    FIREWALL = "firewall"
+    """Includes NAT, IPVS and conntrack."""
+    ROUTING = "routing"
+    """Includes interfaces, addresses and neighbors."""
+    HANDSHAKE = "handshake"
+    TRANSFER = "transfer"
+    """An established TCP connection."""
+    UDP = "udp"
+    SERVER = "server"
+
+
 class Lead(FrozenModel):
     """An observation on one host."""
 
@@ -56,6 +71,10 @@ class Lead(FrozenModel):
     relevance: Relevance = Field(default=Relevance.MEDIUM, exclude=True)
     seconds_ago: float = Field(default=0, exclude=True)
     """The age of a change. The newest is listed first, whichever host it is on."""
+    area: Area | None = Field(default=None, exclude=True)
+    """Set for a modified file or a tuned sysctl, which is a lead only for an unexplained failure in this area."""
+    program: str = Field(default="", exclude=True)
+    """The server that a modified file configures, which must be involved in that failure."""
 
 
 def build_lead(kind: LeadKind, summary: str, show: ShowRequest, relevance: Relevance = Relevance.MEDIUM) -> Lead:
@@ -76,8 +95,11 @@ def format_age(seconds: float) -> str:
 
 
 def select_leads(leads: Iterable[Lead], minimum: Relevance = Relevance.LOW) -> tuple[Lead, ...]:
-    """The most relevant leads. Many of one kind, such as the errors of a noisy log, do not displace the others."""
-    unique_leads = {(lead.host, lead.summary): lead for lead in leads if lead.relevance >= minimum}
+    """The most relevant leads. Many of one kind, such as the errors of a noisy log, do not displace the others.
+
+    `minimum` does not apply to a lead with an `area`, which the caller has matched with a failure.
+    """
+    unique_leads = {(lead.host, lead.summary): lead for lead in leads if lead.relevance >= minimum or lead.area}
     counts = Counter[LeadKind]()
     preferred = []
     surplus = []

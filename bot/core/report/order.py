@@ -321,6 +321,22 @@ def describe_step(step: ManualStep) -> str:
     return f"{step.say}, on {step.on}" if step.on else step.say
 
 
+def omit_proposed_steps(steps: Sequence[ManualStep], proposals: Sequence[Proposal]) -> tuple[ManualStep, ...]:
+    """The steps whose command no proposed change runs."""
+    proposed_commands = {
+        _normalize_sysctl_keys(command)
+        for proposal in proposals
+        if proposal.refused is None
+        for command in (*map(" ".join, proposal.commands), *proposal.readable)
+    }
+    return tuple(step for step in steps if _normalize_sysctl_keys(step.run) not in proposed_commands)
+
+
+def _normalize_sysctl_keys(command: str) -> str:
+    """The command with dots in its keys: sysctl takes slashes, too."""
+    return command.replace("/", ".")
+
+
 def _drop_empty_items(value: Any) -> Any:
     if isinstance(value, list | tuple):
         return [item for item in value if item not in EMPTY_VALUES]

@@ -8,6 +8,8 @@ from collections.abc import Mapping, Sequence
 from bot.core.report.report import EvidenceUnit, Finding, Report
 from bot.core.visit.quotes import QuotedLine
 
+QUOTED_LINES = "quoted_lines"
+"""Their key in the evidence."""
 MAX_LINES = 3
 """Quoted lines for one finding."""
 
@@ -33,6 +35,6 @@ def _add_lines(finding: Finding, quotes: Sequence[QuotedLine]) -> Finding:
     ]
     if not lines:
         return finding
-    evidence = {**finding.evidence, "quoted_lines": lines[-MAX_LINES:]}
-    units = {**finding.units, "quoted_lines": EvidenceUnit(label="Log line")}
+    evidence = {**finding.evidence, QUOTED_LINES: lines[-MAX_LINES:]}
+    units = {**finding.units, QUOTED_LINES: EvidenceUnit(label="Log line")}
     return finding.model_copy(update={"evidence": evidence, "units": units})

@@ -84,11 +84,13 @@ class EvidenceUnit(FrozenModel):
 
 
 class ManualStep(FrozenModel):
-    """A manual step: what to do, on which host, and the command if there is one."""
+    """A next step: what to do, on which host, and the shell command if there is one."""
 
     say: str
     on: str = ""
     run: str = ""
+    command: str = Field(default="", exclude_if=lambda command: not command)
+    """The netdiag command for a step that only reads, such as "show web-1 routes". `run` is then its equivalent."""
 
 
 class Period(FrozenModel):

@@ -16,7 +16,7 @@ _LOCATING_FINDINGS = frozenset({
 _PARTIAL_FINDINGS = frozenset({
     *FAILING_QUERIES, "clients-not-accepted", "dns-server-failing", "errors-logged", "expected-path-broken",
     "expected-path-unanswered", "http-check-failing", "limit-logged", "path-backend-closed",
-    "path-container-dns-failing", "path-published-port-closed", "path-real-server-closed",
+    "path-container-dns-failing", "path-not-listening", "path-published-port-closed", "path-real-server-closed",
     "path-resolver-differs", "peer-silent", "published-port-closed", "published-port-without-rule", "tls-server-silent",
 })  # fmt: skip
 """These say what is missing or failing, but not why: a failed unit may be behind an empty resolv.conf."""
@@ -41,15 +41,35 @@ def choose_minimums(report: Report, traces: Mapping[str, PathReport]) -> Mapping
     all_ratings = {rating for host_ratings in ratings.values() for rating in host_ratings}
     is_explained = None in all_ratings and Relevance.LOW not in all_ratings
     suspected_hosts = set(_list_suspected_hosts(report, traces))
+    failing_hosts = set(_list_partly_explained_hosts(report, traces))
     minimums = {}
     for host in hosts:
         if host.host in suspected_hosts or Relevance.LOW in ratings[host.host]:
             minimums[host.host] = Relevance.LOW
-        elif ratings[host.host] and None not in ratings[host.host]:
+        elif host.host in failing_hosts or (ratings[host.host] and None not in ratings[host.host]):
             minimums[host.host] = Relevance.HIGH
+        elif report.partial:
+            continue  # the question was about some playbooks, and they have found nothing here
         elif not is_explained and all(finding.severity is Severity.INFO for finding in host.findings):
             minimums[host.host] = Relevance.MEDIUM
     return minimums
+
+
+def list_unexplained(report: Report, traces: Mapping[str, PathReport]) -> Iterator[tuple[str, Finding]]:
+    """The findings that say what is failing but not why, each with its host."""
+    for host in report.hosts:
+        for finding in _list_problems(host):
+            rating = _rate_problem(finding, traces)
+            if rating is Relevance.LOW or (rating and (finding.fingerprint in traces or is_partial(finding))):
+                yield host.host, finding
+
+
+def _list_partly_explained_hosts(report: Report, traces: Mapping[str, PathReport]) -> Iterator[str]:
+    """The hosts on which a trace ended at something like a closed port."""
+    for _, finding in list_unexplained(report, traces):
+        trace = traces.get(finding.fingerprint)
+        if trace and (explanation := find_explanation(trace)):
+            yield explanation[0].host
 
 
 def _list_problems(host: HostReport) -> list[Finding]:

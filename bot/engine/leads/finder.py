@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from bot.core.hosts.host import Host, HostFailure, Inventory, Transport
@@ -18,12 +18,15 @@ from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.observe import QUICK_WINDOW_SECONDS, Observer
 from bot.engine.diagnosis.sysctl_settings import CONTEXT_PROBES
 from bot.engine.leads import history, services, traffic
-from bot.engine.leads.causes import choose_minimums, find_explanation, is_partial
+from bot.engine.leads.causes import choose_minimums, find_explanation, is_partial, list_unexplained
+from bot.engine.leads.edits import find_edit_leads
+from bot.engine.leads.failures import Failure, describe_trace, group_by_host, omit_unrelated
+from bot.engine.leads.listeners import find_neighbor_leads, list_servers
 from bot.engine.leads.sysctls import choose_sysctl_probe, find_sysctl_leads
 from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
 from bot.engine.trends.config_history import load_changes
 from bot.engine.trends.load_history import host_roles
-from bot.probes._listings import sysctls
+from bot.probes._listings import queues, sysctls
 
 MAX_SEARCHED_HOSTS = 20
 """Hosts of one request that get a second visit. The others have only the leads of their diagnosis."""
@@ -37,6 +40,7 @@ _SUBJECT_BY_PROBE = {
     sysctls.PROBE.name: "sysctls",
     "sysctl_boot": "sysctl files",
     "config_edits": "modified files",
+    queues.PROBE.name: "listeners",
 }
 _TRAFFIC_PROBES = {
     "tcp_ext": "protocol counters",
@@ -52,7 +56,7 @@ _SOURCES = (
     services.find_log_leads,
     services.find_socket_leads,
     find_sysctl_leads,
-    history.find_edit_leads,
+    find_edit_leads,
     traffic.find_counter_leads,
     traffic.find_firewall_leads,
     traffic.find_subnet_leads,
@@ -66,11 +70,22 @@ def list_leads(snapshot: Snapshot) -> list[Lead]:
 
 
 @dataclass(frozen=True, slots=True)
-class _Plan:
-    """The probes to run on one host."""
+class _Question:
+    """What to search one host for."""
 
-    probes: Sequence[str]
+    failures: Sequence[Failure]
     sysctl_probe: Probe[sysctls.SysctlListing]
+    reads_traffic: bool = False
+
+    @property
+    def probes(self) -> Iterator[str]:
+        yield from ("unit_states", "container_states", "recent_logs", "unread_sockets", "config_edits")
+        if self.failures:
+            yield from (sysctls.PROBE.name, *CONTEXT_PROBES)
+        if any(failure.port for failure in self.failures):
+            yield queues.PROBE.name
+        if self.reads_traffic:
+            yield from _TRAFFIC_PROBES
 
 
 @dataclass(slots=True)
@@ -96,14 +111,14 @@ class LeadFinder:
         """`known_leads` are those of the diagnosis's own visits, by host. `traces` are by finding."""
         started = self.observer.clock.now()
         minimums = choose_minimums(report, traces)
+        failures = group_by_host(list_unexplained(report, traces), traces)
         hops = [hop for trace in traces.values() for hop in trace.hops]
         findings = {host.host: host.findings for host in report.hosts}
-        searches = await self._search_hosts(
-            {
-                name: _Plan(_choose_probes(minimum), choose_sysctl_probe(name, findings[name], hops))
-                for name, minimum in minimums.items()
-            }
-        )
+        questions = {
+            name: _Question(failures.get(name, ()), choose_sysctl_probe(name, findings[name], hops))
+            for name in minimums
+        }
+        searches = await self._search_hosts(questions)
         hosts = []
         for host in report.hosts:
             if host.host not in minimums:
@@ -128,10 +143,16 @@ class LeadFinder:
         else:
             hops, minimum = list(report.hops), Relevance.LOW
         names = [name for name in dict.fromkeys(hop.host for hop in hops) if name not in report.failures]
-        probes = _choose_probes(minimum) + (tuple(_TRAFFIC_PROBES) if minimum is Relevance.LOW else ())
-        searches = await self._search_hosts(
-            {name: _Plan(probes, choose_sysctl_probe(name, (), hops)) for name in names}
-        )
+        failures = list(describe_trace(report))
+        questions = {
+            name: _Question(
+                [failure for host, failure in failures if host == name],
+                choose_sysctl_probe(name, (), hops),
+                reads_traffic=minimum is Relevance.LOW,
+            )
+            for name in names
+        }
+        searches = await self._search_hosts(questions)
         leads = [*report.leads, *(lead for search in searches.values() for lead in search.leads)]
         unread = tuple(f"{name}: {reason}" for name, search in searches.items() for reason in search.unread)
         seconds = self._add_elapsed(report.seconds, started)
@@ -142,30 +163,32 @@ class LeadFinder:
     def _add_elapsed(self, seconds: float, started: datetime) -> float:
         return round(seconds + (self.observer.clock.now() - started).total_seconds(), 3)
 
-    async def _search_hosts(self, plans: Mapping[str, _Plan]) -> Mapping[str, _Search]:
-        searched_names = list(plans)[:MAX_SEARCHED_HOSTS]
+    async def _search_hosts(self, questions: Mapping[str, _Question]) -> Mapping[str, _Search]:
+        searched_names = list(questions)[:MAX_SEARCHED_HOSTS]
         results = await asyncio.gather(
-            *(self._search_host(self.inventory.hosts[name], plans[name]) for name in searched_names)
+            *(self._search_host(self.inventory.hosts[name], questions[name]) for name in searched_names)
         )
         skipped = _Search(unread=[f"units, logs, sysctls and history (limited to {MAX_SEARCHED_HOSTS} hosts)"])
-        return dict.fromkeys(plans, skipped) | dict(zip(searched_names, results, strict=True))
+        return dict.fromkeys(questions, skipped) | dict(zip(searched_names, results, strict=True))
 
-    async def _search_host(self, host: Host, plan: _Plan) -> _Search:
+    async def _search_host(self, host: Host, question: _Question) -> _Search:
         search = _Search()
         if host.transport is not Transport.REPLAY:  # a recording has only the probes of a diagnosis
-            search = await self._visit(host, plan)
+            search = await self._visit(host, question)
         try:
             search.leads = await self._add_history(host.name, search.leads)
         except StoreUnavailable:
             search.unread.append("recent changes and peers (the store is unavailable)")
         return search
 
-    async def _visit(self, host: Host, plan: _Plan) -> _Search:
-        window = _PATH_WINDOW_SECONDS if "tcp_ext" in plan.probes else QUICK_WINDOW_SECONDS
-        visit = await self.observer.visit_with(host, plan.probes, variant=plan.sysctl_probe, window=window)
+    async def _visit(self, host: Host, question: _Question) -> _Search:
+        window = _PATH_WINDOW_SECONDS if question.reads_traffic else QUICK_WINDOW_SECONDS
+        observer = replace(self.observer, probes={**self.observer.probes, queues.PROBE.name: queues.PROBE})
+        visit = await observer.visit_with(host, [*question.probes], variant=question.sysctl_probe, window=window)
         if isinstance(visit, HostFailure):
             return _Search(unread=[f"units, logs and sysctls ({visit.reason})"])
-        return _Search(list_leads(visit), _list_unread(visit))
+        leads = omit_unrelated(list_leads(visit), question.failures, list_servers(visit, question.failures))
+        return _Search([*leads, *find_neighbor_leads(visit, question.failures)], _list_unread(visit))
 
     async def _add_history(self, host: str, leads: list[Lead]) -> list[Lead]:
         """Raises StoreUnavailable."""
@@ -179,14 +202,6 @@ class LeadFinder:
             stored = await self.fleet_history.settings([host, *peers[:MAX_PEERS]], include_parts=True)
             leads += history.find_peer_leads(host, roles[host], history.index_settings(stored))
         return leads
-
-
-def _choose_probes(minimum: Relevance) -> tuple[str, ...]:
-    """The probes whose leads can be that relevant."""
-    probes: tuple[str, ...] = ("unit_states", "container_states", "recent_logs", "unread_sockets")
-    if minimum <= Relevance.MEDIUM:
-        probes += (sysctls.PROBE.name, *CONTEXT_PROBES, "config_edits")
-    return probes
 
 
 def _list_flow_leads(host: HostReport, traces: Mapping[str, PathReport]) -> Iterator[Lead]:

@@ -7,7 +7,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 
 from bot.core.diagnosis.kernel_settings import is_same_value, unpack_part
-from bot.core.durations import MINUTE
 from bot.core.report.leads import Lead, LeadKind, Relevance, build_lead, format_age
 from bot.core.report.show_request import ShowRequest
 from bot.core.sysctl_key import find_interface
@@ -17,21 +16,9 @@ from bot.core.trends.config_changes import EVICTED_PART, ConfigChange
 from bot.core.trends.flow_changes import list_current_changes
 from bot.core.trends.history import KernelSetting
 from bot.core.trends.outliers import MAJORITY
-from bot.core.visit.snapshot import Snapshot
-from bot.probes.config_edits import ConfigEditsFacts
 
 MIN_AGREEING_PEERS = 2
-FRESH_EDIT_SECONDS = 15 * MINUTE
-_SYSTEM_FILE = re.compile(r"/etc/(?:cni|gai|hosts|net(?:plan|work)|NetworkManager|nsswitch|resolv|sysctl|systemd)")
 _CONTAINER_PLUMBING = re.compile(r"\b(veth|cali|lxc|DOCKER|KUBE-|CNI-|NETAVARK)")
-_FILES_BY_TOPIC = {
-    "dns": ("gai", "hosts", "nsswitch", "resolv"),
-    "firewall": ("firewalld", "nftables", "ufw"),
-    "interfaces": ("cni", "netplan", "network", "NetworkManager"),
-    "routes": ("bird", "frr"),
-    "sysctls": ("sysctl",),
-}
-_UNIT_BY_DIRECTORY = {"bind": "named", "systemd": ""}
 
 Settings = dict[tuple[str, str], str]
 """The values that hosts of one role should share, by topic of `show` and name."""
@@ -60,31 +47,6 @@ def add_change_leads(host: str, leads: Sequence[Lead], changes: Sequence[ConfigC
             )
         )
     return [*other_leads, *sysctl_leads.values()]
-
-
-def find_edit_leads(snapshot: Snapshot) -> Iterator[Lead]:
-    """Modified files need no earlier snapshot, but deployments and DHCP clients rewrite them all the time.
-
-    So only one is unusual on a healthy host: the newest file of a daemon, if it was modified minutes ago.
-    """
-    facts = snapshot.facts("config_edits")
-    if not isinstance(facts, ConfigEditsFacts):
-        return
-    edits = sorted(facts.seconds_ago.items(), key=lambda edit: edit[1])
-    fresh_paths = [path for path, age in edits if age < FRESH_EDIT_SECONDS and not _SYSTEM_FILE.match(path)]
-    for path, seconds_ago in edits:
-        text = f"{path} was modified {format_age(seconds_ago)}"
-        relevance = Relevance.MEDIUM if path in fresh_paths[:1] else Relevance.LOW
-        lead = build_lead(LeadKind.CHANGE, text, _show_effect(snapshot.host, path), relevance)
-        yield lead.model_copy(update={"seconds_ago": seconds_ago})
-
-
-def _show_effect(host: str, path: str) -> ShowRequest:
-    """The state that the file configures. Its content may have secrets, so it stays on the host."""
-    name = path.split("/")[2].partition(".")[0]
-    if topic := next((topic for topic, names in _FILES_BY_TOPIC.items() if name in names), None):
-        return ShowRequest(host, topic)
-    return ShowRequest(host, "services", _UNIT_BY_DIRECTORY.get(name, name))
 
 
 def _is_routine(change: ConfigChange) -> bool:

@@ -1,9 +1,10 @@
 """Finds the sysctls that differ from the kernel's default in a way that is not routine."""
 
+import re
 from collections.abc import Iterable, Iterator, Mapping
 
 from bot.core.path.answer import PathHop
-from bot.core.report.leads import Lead, LeadKind, Relevance, build_lead
+from bot.core.report.leads import Area, Lead, LeadKind, Relevance, build_lead
 from bot.core.report.report import Finding
 from bot.core.report.show_request import ShowRequest
 from bot.core.sysctl_key import find_interface
@@ -37,6 +38,13 @@ _ROUTINE_MINIMUM = {
     "udp_wmem_min": 4096, "unres_qlen_bytes": 65_536, "wmem_default": 131_072, "wmem_max": 131_072,
 }  # fmt: skip
 """Limits and timeouts are routinely tuned to this value or above. For a range, it is the width."""
+_AREA_BY_PATTERN = {
+    r"netfilter|bridge-nf|\.vs\.": Area.FIREWALL,
+    r"syn|somaxconn|local_port|reserved_ports|abort_on|_tw_|timestamps|tcp_ecn|fastopen|fin_timeout": Area.HANDSHAKE,
+    r"udp_|[rw]mem_default": Area.UDP,
+    r"tcp_|[rw]mem_max|default_qdisc|pmtu": Area.TRANSFER,
+}
+"""The first match applies. The other sysctls affect every packet."""
 
 
 def choose_sysctl_probe(
@@ -68,7 +76,12 @@ def find_sysctl_leads(snapshot: Snapshot) -> Iterator[Lead]:
                 reported.add(identity)
                 text, relevance = observation
                 show = ShowRequest(snapshot.host, "sysctls", setting.key, "" if is_host else namespace.label)
-                yield build_lead(LeadKind.SYSCTL, text, show, relevance)
+                lead = build_lead(LeadKind.SYSCTL, text, show, relevance)
+                yield lead.model_copy(update={"area": _find_area(setting.key)})
+
+
+def _find_area(key: str) -> Area:
+    return next((area for pattern, area in _AREA_BY_PATTERN.items() if re.search(pattern, key)), Area.ROUTING)
 
 
 def _describe(setting: SysctlSetting, values: Mapping[str, str], *, is_host: bool) -> tuple[str, Relevance] | None:

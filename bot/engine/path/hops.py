@@ -13,7 +13,8 @@ from bot.core.path.finding_ids import PathFindingId
 from bot.core.path.observed import CONNECTIONS_FAILING
 from bot.core.path.ranking import PLAYBOOK, find_cause, get_traits, is_certain
 from bot.core.path.verdict import REACHED_OUTCOMES, AttemptResult
-from bot.core.report.report import Finding, HostReport, Severity
+from bot.core.report.read_command import ReadCommand
+from bot.core.report.report import Finding, HostReport, ManualStep, Severity
 from bot.core.report.traits import Layer
 from bot.core.text import format_first_names
 from bot.core.visit.probe import F, Facts, Unknown
@@ -21,6 +22,7 @@ from bot.core.visit.snapshot import ProbeOutcome, VisitResult
 from bot.engine.path.network_path import RouteStep
 from bot.engine.path.owners import NamespaceRef
 from bot.engine.path.premises import describe_dead_end, premises_hold, withhold_unproven_offers
+from bot.engine.show.topics import find_topic
 from bot.probes.flow_attempts import FlowAttemptsFacts
 from bot.probes.flow_route import FlowContainer, FlowRouteFacts
 from bot.probes.netns import NetnsFacts
@@ -176,11 +178,23 @@ def _target_container(finding: Finding, namespace: NamespaceRef, container: Flow
             return _format_exec_command(namespace, container, command)
         return f"nsenter -t {namespace.pid} -n {command}"
 
-    steps = (step.model_copy(update={"run": wrap_command(step.run)}) if step.run else step for step in finding.by_hand)
+    def retarget(step: ManualStep) -> ManualStep:
+        run = step.run and wrap_command(step.run)
+        return step.model_copy(update={"run": run, "command": step.command and _add_namespace(step.command, namespace)})
+
+    steps = map(retarget, finding.by_hand)
     offers = (
         offer.model_copy(update={"params": {**offer.params, "netns": namespace.netns}}) for offer in finding.offers
     )
     return finding.model_copy(update={"by_hand": tuple(steps), "offers": tuple(offers)})
+
+
+def _add_namespace(text: str, namespace: NamespaceRef) -> str:
+    command = ReadCommand.parse(text)
+    topic = find_topic(command.arguments[0]) if command.name == "show" and command.arguments else None
+    if command.target != namespace.host or (topic and not topic.has_namespaces):
+        return text
+    return replace(command, netns=namespace.label).to_text()
 
 
 def _format_exec_command(namespace: NamespaceRef, container: FlowContainer, command: str) -> str:

@@ -9,6 +9,7 @@ from bot.core.durations import format_milliseconds
 from bot.core.path.answer import PathRequest, PathStatus, Side
 from bot.core.path.question import PathQuestion, is_address
 from bot.core.path.verdict import SLOW_MS
+from bot.core.report.read_command import format_read_command
 from bot.core.report.report import ManualStep
 from bot.core.text import format_count
 from bot.probes.flow_attempts import FlowAttemptsFacts
@@ -292,9 +293,8 @@ def _explain_close(question: PathQuestion, phase_text: str, resets: int, server:
             f"the connection is reset {phase_text}, but not by the TCP stack of {server.name}: "
             "a firewall or another device on the path is sending the reset"
         )
-        capture_step = ManualStep(
-            say="Capture the headers", run=f"netdiag path {question.source} {question.endpoint} --capture"
-        )
+        command = format_read_command("path", question.source, question.endpoint, "--capture")
+        capture_step = ManualStep(say="Capture the headers", command=command)
         return RequestProblem("path-reset-in-transit", text, Side.NETWORK, step=capture_step)
     # Packets that were in flight draw further resets. Far more than that means that others get resets too.
     if server.resets is not None and resets <= server.resets <= 4 * (resets + question.attempts):
@@ -372,7 +372,8 @@ def _describe_phase(sample: Request, phase: str, duration: str) -> str:
 
 def _explain_slow_lookup(question: PathQuestion, milliseconds: float) -> RequestProblem:
     text = f"resolving {question.destination} takes {format_milliseconds(milliseconds)}; the request itself is fast"
-    step = ManualStep(say=f"Check the DNS servers of {question.host}", run=f"netdiag diagnose {question.host} dns")
+    command = format_read_command("show", question.host, "dns", netns=question.namespace)
+    step = ManualStep(say="Check the DNS servers, the search list and ndots", command=command)
     return RequestProblem("path-slow-dns", text, Side.DNS, step=step)
 
 
@@ -380,9 +381,7 @@ def _suggest_server_check(server: ServerView) -> ManualStep | None:
     if not server.host:
         return None
     host = server.host.partition("/")[0]
-    return ManualStep(
-        say=f"Read the application's log on {server.host}, and diagnose the host", run=f"netdiag diagnose {host}"
-    )
+    return ManualStep(say=f"Look for a cause on {host}", command=format_read_command("diagnose", host))
 
 
 def _suggest_tls_check(question: PathQuestion) -> ManualStep:

@@ -3,12 +3,11 @@
 import ipaddress
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from shlex import quote
 
 from bot.core.errors import RequestError, suggest_name
 from bot.core.hosts.host import Host, Inventory
 from bot.core.live_mapping import pin
-from bot.core.path.answer import HopState, PathReport, PathStatus
+from bot.core.path.answer import PathReport, PathStatus
 from bot.core.path.flow import Flow
 from bot.core.path.question import MAX_ATTEMPTS, ObservedFlow, PathQuestion, is_address, reachable_address
 from bot.core.path.ranking import find_cause, get_traits
@@ -16,7 +15,6 @@ from bot.core.path.verdict import Verdict, evaluate_lookup, evaluate_path
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.leads import Lead
-from bot.core.report.report import ManualStep
 from bot.core.report.request import RunProgress
 from bot.core.report.traits import Rank
 from bot.core.text import sanitize_text
@@ -36,6 +34,7 @@ from bot.engine.path.explain import investigate
 from bot.engine.path.hops import NOT_REQUESTED, Attempts, InspectedHop, list_results
 from bot.engine.path.inspector import DNS_PORT, HopInspector
 from bot.engine.path.network_path import NetworkPath, RouteStep, find_path
+from bot.engine.path.next_steps import add_next_steps
 from bot.engine.path.owners import NamespaceRef
 from bot.engine.path.prefetch import connect_and_prefetch
 from bot.engine.path.response import check_response, prepare_observer
@@ -161,8 +160,7 @@ class PathService:
         if question.capture and is_resolved:
             progress.report(3, f"capturing headers for up to {MAX_CAPTURE_SECONDS} seconds")
             capture = await capture_path(inspector, path, question)
-        is_unexplained = verdict.status is PathStatus.BROKEN and verdict.broken_at is None
-        hop_notes = list_observations(hops) if is_unexplained or _is_fallback_cause(verdict) else ()
+        hop_notes = list_observations(hops) if _is_unexplained(verdict) else ()
         report = PathReport(
             run=run,
             started=format_timestamp(started),
@@ -181,7 +179,6 @@ class PathService:
             unknown=tuple(caveats),
             capture=capture,
             observations=(*lookup.notes, *change_notes, *hop_notes),
-            next_step=_suggest_capture(hops) if is_unexplained else None,
             failures={**search.failures, **inspector.failures},
         )
         report = await check_response(
@@ -192,6 +189,7 @@ class PathService:
             may_send_more=max_connections > MAX_ATTEMPTS,
             trace_backend=lambda backend: self.trace(backend, actor, lambda _: None, may_leave=may_leave),
         )
+        report = add_next_steps(report, question, hops, self.inventory.hosts)
         report = await _add_connection_leads(inspector, question, report, path.steps[0], hops)
         return report.model_copy(update={"seconds": round((self.clock.now() - started).total_seconds(), 3)})
 
@@ -297,7 +295,9 @@ def _evaluate(
     return evaluate_path(question, list_results(attempts), results, reached_destination=_reaches_destination(path))
 
 
-def _is_fallback_cause(verdict: Verdict) -> bool:
+def _is_unexplained(verdict: Verdict) -> bool:
+    if verdict.status is PathStatus.BROKEN and verdict.broken_at is None:
+        return True
     _, cause = find_cause(verdict.hops)
     return verdict.cause is not None and cause is not None and get_traits(cause).rank is Rank.FALLBACK
 
@@ -327,19 +327,6 @@ async def _observe_attempts(
         attempts = FlowAttemptsFacts(attempts=[attempt], largest=0, large="")
     connections_left = count if observed.kind == "unanswered" else 0
     return attempts.model_copy(update={"compared": Comparison(observed=observed.kind)}), connections_left
-
-
-def _suggest_capture(hops: Sequence[InspectedHop]) -> ManualStep:
-    last_known_hop = next((hop for hop in reversed(hops) if hop.result.state is not HopState.UNKNOWN), hops[0])
-    flow = last_known_hop.step.flow
-    pid = last_known_hop.namespace.pid
-    nsenter_prefix = f"nsenter -t {pid} -n " if pid else ""
-    capture_filter = f"icmp or icmp6 or (host {flow.to} and port {flow.port})"
-    return ManualStep(
-        say="See whether the packets leave and what comes back. Repeat on the next device to find where they stop",
-        on=last_known_hop.result.host,
-        run=f"{nsenter_prefix}tcpdump -ni any -c 40 {quote(capture_filter)}",
-    )
 
 
 class UnknownNamespace(RequestError):

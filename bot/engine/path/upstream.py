@@ -9,6 +9,7 @@ from bot.core.hosts.url import Url
 from bot.core.path.answer import HopState, PathReport, PathStatus, Side, format_hop
 from bot.core.path.observed import find_proven_cause
 from bot.core.path.question import PathQuestion, Protocol, parse_question
+from bot.core.report.read_command import format_read_command
 from bot.core.report.report import ManualStep
 from bot.engine.path.hops import InspectedHop
 from bot.engine.path.inspector import HopInspector
@@ -82,7 +83,7 @@ async def follow_upstream(
     if trace and is_broken and trace.parts:
         text += f": {trace.parts.detail}"
     side = None if upstream.event in (None, *_CONNECT_EVENTS) else Side.APPLICATION
-    problem = RequestProblem(HTTP_ERROR, text, side, proxy_name, _suggest_step(upstream, backend))
+    problem = RequestProblem(HTTP_ERROR, text, side, proxy_name, _suggest_step(upstream, proxy_name, backend))
     return UpstreamResult(problem, trace if trace and is_broken and find_proven_cause(trace) else None)
 
 
@@ -138,12 +139,15 @@ def _describe_backend(upstream: Upstream, hosts: Mapping[str, Host]) -> str:
     return f"{name} ({upstream.endpoint})" if name and upstream.endpoint else name or upstream.endpoint
 
 
-def _suggest_step(upstream: Upstream, backend: str) -> ManualStep:
+def _suggest_step(upstream: Upstream, proxy: str, backend: str) -> ManualStep:
     if upstream.event is UpstreamEvent.TIMEOUT:
         setting = "`timeout server`" if upstream.software == "haproxy" else "proxy_read_timeout or its equivalent"
         return ManualStep(say=f"If the request is meant to take longer, raise {setting}. Otherwise, check the backend")
     if upstream.event is UpstreamEvent.LARGE_HEADER:
         return ManualStep(say="Raise proxy_buffer_size or its equivalent, or make the headers smaller")
+    if upstream.event in (UpstreamEvent.RESET, UpstreamEvent.CLOSED, UpstreamEvent.INVALID) and upstream.endpoint:
+        command = format_read_command("path", proxy, f"https://{upstream.endpoint}/")
+        return ManualStep(say=f"Test whether {backend} expects TLS. If it does not, read its log", command=command)
     return ManualStep(say=f"Read the log of the backend {backend}")
 
 

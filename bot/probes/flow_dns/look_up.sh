@@ -64,7 +64,7 @@ if command -v bash >/dev/null && command -v od >/dev/null && command -v timeout 
   [ "$flow_pid" = 0 ] || prepare_unprivileged # a container chooses its DNS servers
   responses=$(
     for server in $(printf '%s\n' $servers $upstreams | sort -u); do
-      print_line "$(in_namespace $unprivileged bash -c "$BASH_CLIENT" bash "$server" $names)" &
+      print_line "$(in_namespace $unprivileged bash --norc -c "$BASH_CLIENT" bash "$server" $names)" &
     done
     wait
   )

@@ -151,7 +151,7 @@ def test_a_read_reports_a_filter_or_change_that_it_did_not_apply(text: str, word
     assert word in parse(text).ignored
 
 
-@pytest.mark.parametrize("name", ["restart", "audit", "approve"])
+@pytest.mark.parametrize("name", ["diagnose", "path", "show", "set", "rollback", "halt"])
 def test_the_short_help_lists_the_everyday_commands(name: str) -> None:
     assert f"/netdiag {name}" in help_message("/netdiag").text
 

@@ -4,9 +4,10 @@ import pytest
 
 from bot.adapters.slack.views.leads import build_lead_blocks
 from bot.core.report.leads import LeadKind, build_lead
+from bot.core.report.report import ManualStep, Status
 from bot.core.report.show_request import ShowRequest
 from tests.adapters.slack.digests import message_text
-from tests.adapters.slack.fake_slack import host
+from tests.adapters.slack.fake_slack import host, make_finding
 from tests.fakes.hostile_text import HOSTILE_TEXTS, find_unescaped_markup
 from tests.support.slack_bot import Bot, actions
 
@@ -28,7 +29,26 @@ async def test_a_healthy_answer_has_its_leads_and_the_next_steps(bot: Bot) -> No
     assert actions(answer) == ["show.services", "run.again", "show."]
     assert "app.service failed" in message_text(answer)
     assert "/netdiag path node-3 HOST:PORT" in message_text(answer)
+    assert "/netdiag node-3" in message_text(answer)
     assert "app.service" not in answer.text
+
+
+def test_each_lead_has_a_button_with_its_own_filter() -> None:
+    requests = [("a", "services", "x"), ("a", "services", "y"), ("b", "services", "x"), ("b", "dns")]
+    leads = [build_lead(LeadKind.SERVICE, "failed", ShowRequest(*request)) for request in requests]
+    _, block = build_lead_blocks(leads, ())
+    assert [button["value"] for button in block["elements"]] == [lead.command for lead in leads]
+    assert len({button["text"]["text"] for button in block["elements"]}) == len(leads)
+    assert len({button["action_id"] for button in block["elements"]}) == len(leads)
+
+
+async def test_a_step_has_a_button_instead_of_its_shell_command(bot: Bot) -> None:
+    step = ManualStep(say="Check the DNS servers", run="cat /etc/resolv.conf", command="show node-3 dns")
+    bot.operations.hosts = (host(status=Status.CRITICAL, findings=(make_finding(by_hand=(step,)),)),)
+    bot.operations.changes = ()
+    await bot.slack.command("alice", "#netops", "/netdiag node-3")
+    await bot.slack.wait_until(lambda: any("show.dns" in actions(message) for message in bot.slack.messages("#netops")))
+    assert "resolv.conf" not in message_text(bot.slack.messages("#netops")[-1])
 
 
 def test_text_from_a_host_is_never_markup() -> None:

@@ -270,7 +270,7 @@ def test_thread_has_only_the_manual_steps_omitted_from_the_message() -> None:
         f"node-3: nginx is dropping about 40 connections/s. {phrases.FIX_MANUALLY}.",
         f"node-4: clients wait. {phrases.FIX_MANUALLY}.",
     ]
-    assert "Manual steps: see the thread" in message_text(report_message(report))
+    assert "Next steps: see the thread" in message_text(report_message(report))
     assert render.build_report_thread(make_report(make_faulty_host())).messages == (), (
         "a single cause has them in its message"
     )
@@ -318,7 +318,7 @@ def test_the_evidence_has_units_the_cause_and_what_it_explains() -> None:
         "Why: ",
         "accepts more slowly",
         "explains 1 more",
-        "Manual steps",
+        "Next steps",
     ]
     assert [text.index(part) for part in order] == sorted(text.index(part) for part in order)
     assert '"url": "https://example.com/findings/accept-queue-overflow.md"' in text

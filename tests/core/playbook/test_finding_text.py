@@ -1,5 +1,7 @@
 """Tests which text a finding leads with."""
 
+import shlex
+
 import pytest
 
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
@@ -38,6 +40,33 @@ def test_impact_recovery_and_steps_are_rendered_with_quoted_commands() -> None:
         ManualStep(say="Look at web; reboot", run="pgrep -a 'web; reboot'"),
         ManualStep(say="Ask its owner", on="gw-1"),
     )
+
+
+def with_command(command: str) -> str:
+    return FULL_QUEUE_CHECK.partition("  by_hand:")[0] + f"  by_hand: [{{text: Look, command: {command!r}}}]"
+
+
+@pytest.mark.parametrize(
+    ("process", "arguments"),
+    [
+        ("web; reboot", ("sockets", "web; reboot", "80")),
+        ("w" * 500, ("sockets", "w" * 500, "80")),
+        ("", None),
+        ("--inventory=/tmp", None),
+        ("a\x1b[2Jb", None),
+    ],
+)
+def test_a_command_has_each_value_as_one_whole_word_or_is_left_out(process: str, arguments: tuple[str] | None) -> None:
+    visit = make_snapshot(queues=make_queue_samples([Queue(netns="1", port=80, recv_q=9, send_q=1, process=process)]))
+    playbook = make_playbook(with_command("show sockets {q.process} {q.port}"), head=HEAD)
+    (finding,) = diagnose_snapshot([playbook], visit, {}).findings
+    assert finding.by_hand[0].command == (shlex.join(("show", visit.host, *arguments)) if arguments else "")
+
+
+@pytest.mark.parametrize("command", ["halt", "restart nginx", "{q.process} routes", 'show routes "a b"'])
+def test_a_playbook_cannot_offer_a_command_that_changes_something_or_has_quotes(command: str) -> None:
+    with pytest.raises(ConfigError, match="command: must"):
+        make_playbook(with_command(command), head=HEAD)
 
 
 def test_a_step_is_left_out_if_it_does_not_apply_or_rests_on_missing_evidence() -> None:

@@ -31,6 +31,7 @@ from bot.adapters.slack.views import report as render
 from bot.adapters.slack.views.answers import short_answer, unlogged_message
 from bot.adapters.slack.views.blocks import Block, File, Message
 from bot.adapters.slack.views.path import build_path_footer, list_path_files, path_message
+from bot.adapters.slack.views.requester import add_requester_line
 from bot.adapters.slack.views.show import build_topic_answer
 from bot.adapters.slack.views.verdict import verdict_message
 from bot.adapters.slack.views.watch import build_watch_summary
@@ -290,13 +291,14 @@ class DiagnosisCommands:
                 case Report():
                     await self._post_verdict(origin, command, posted, outcome)
                 case PathReport():
-                    message = path_message(outcome)
+                    message = path_message(outcome, command_text)
                     result_post = await self._post_answer(
                         origin, posted, message, run_id, notify=outcome.seconds > LONG_RUN_SECONDS
                     )
                     if result_post and (verdict := _path_verdict(outcome)):
+                        footer = build_path_footer(outcome, command_text)
                         await self._store_verdict(
-                            run_id, result_post, message, verdict, build_path_footer(outcome), permanent_block_count=1
+                            run_id, result_post, message, verdict, footer, permanent_block_count=1
                         )
                     thread_ts = origin.thread or (result_post or posted).ts
                     await self._post_details(origin.channel, thread_ts, run_id, (), list_path_files(outcome))
@@ -304,11 +306,12 @@ class DiagnosisCommands:
                     notify = outcome.seconds > LONG_RUN_SECONDS
                     is_large = sum(len(host.rows) for host in outcome.hosts) > MAX_INLINE_ROWS
                     message, files = await compute(is_large, build_topic_answer, outcome)
+                    message = add_requester_line(message, origin.actor.key, command_text)
                     result_post = await self._post_answer(origin, posted, message, run_id, notify=notify)
                     thread_ts = origin.thread or (result_post or posted).ts
                     await self._post_details(origin.channel, thread_ts, run_id, (), files)
                 case PodsReport():
-                    message = pods_table.pods_message(outcome)
+                    message = pods_table.pods_message(outcome, command_text)
                     thread_content = pods_table.build_pods_thread(outcome)
                     result_post = await self._post_answer(
                         origin, posted, message, run_id, notify=outcome.seconds > LONG_RUN_SECONDS
@@ -345,7 +348,14 @@ class DiagnosisCommands:
         footer = (
             *build_watch_summary(report),
             *render.build_guidance(report, self._name),
-            *render.build_run_footer(verdict, report.run, rerun_text, watch=not command.is_watch, target=report.target),
+            *render.build_run_footer(
+                verdict,
+                report.run,
+                rerun_text,
+                watch=not command.is_watch,
+                target=report.target,
+                command=command.to_text(self._name),
+            ),
         )
         message = verdict_message(verdict, footer)
         try:

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 import structlog
 
+from bot.adapters.slack.command import CommandWord
 from bot.adapters.slack.command_spec import JobKind
 from bot.adapters.slack.command_table import find_spec
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
@@ -24,8 +25,10 @@ from bot.adapters.slack.outbound.history_picture import HistoryPictures
 from bot.adapters.slack.outbound.reply_to import from_body, send_answer
 from bot.adapters.slack.views import answers
 from bot.adapters.slack.views.blocks import Message
+from bot.adapters.slack.views.requester import add_requester_line
 
 log = structlog.get_logger()
+_WITHOUT_REQUESTER = (CommandWord.HELP, CommandWord.FORM)
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +60,8 @@ class Replies:
             message = await self._answer(request)
         if message is None:
             return
+        if kind is JobKind.QUERY and request.command.target and request.command.word not in _WITHOUT_REQUESTER:
+            message = add_requester_line(message, origin.actor.key, request.command.to_text(self.queries.name))
         # The answer to a button on an ephemeral message replaces that message.
         was_replaced = False
         if kind is JobKind.CONTROL and job.body.get("private") and origin.respond:

@@ -124,6 +124,8 @@ def _list_paragraphs(record: ChangeRecord) -> Iterator[tuple[str, Sequence[tuple
     change = record.change
     if not change.reverts:
         reason = f"“{change.reason}”" if change.reason else change.because
+        if change.plan.why and not change.others:
+            reason = f"{end_sentence(reason)} {change.plan.why}" if reason else change.plan.why
         step = format_step(change).capitalize()
         yield f"{step} · Why" if step and change.reason else step or "Why", [("", reason)]
     if change.plan.runs:

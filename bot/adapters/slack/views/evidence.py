@@ -29,7 +29,7 @@ from bot.adapters.slack.views.blocks import (
 )
 from bot.adapters.slack.views.report import run_button
 from bot.adapters.slack.views.status import SEVERITY_LABELS, STATUS_LABELS
-from bot.adapters.slack.views.verdict import step_lines
+from bot.adapters.slack.views.steps import step_lines
 from bot.blockkit import MAX_VIEW_BLOCKS
 from bot.core.path.finding_question import find_question
 from bot.core.report import order
@@ -168,7 +168,9 @@ def _finding_rows(finding: Finding) -> Iterator[str]:
     yield from (f"    {row}" for row in evidence_rows(finding.evidence))
     yield from (f"    to confirm: {sanitize_text(command, 2_000)}" for command in finding.inspect)
     for number, step in enumerate(finding.by_hand, 1):
-        yield f"    manual step {number}. {sanitize_text(order.describe_step(step), 1_000)}"
+        yield f"    step {number}. {sanitize_text(order.describe_step(step), 1_000)}"
+        if step.command:
+            yield f"      netdiag {sanitize_text(step.command, 2_000)}"
         if step.run:
             yield f"      $ {sanitize_text(step.run, 2_000)}"
 
@@ -264,7 +266,7 @@ def _cause_elements(host: HostReport, finding: Finding, explained_causes: set[st
         names = dict.fromkeys(part.title or part.harm or part.id for part in symptoms)
         yield bullet_list([sanitize_text(name, 240) for name in list(names)[:8]])
     if finding.by_hand:
-        yield bold_line("Manual steps")
+        yield bold_line("Next steps")
         yield from step_lines(finding.by_hand)
 
 

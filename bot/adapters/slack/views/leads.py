@@ -13,9 +13,8 @@ from bot.adapters.slack.views.blocks import (
     text_line,
     text_run,
 )
-from bot.adapters.slack.views.show_button import build_show_button
+from bot.adapters.slack.views.steps import build_command_buttons
 from bot.core.report.leads import Lead, describe_unread
-from bot.core.report.show_request import ShowRequest
 
 
 def build_lead_blocks(leads: Sequence[Lead], unread: Sequence[str], only_host: str = "") -> Iterator[Block]:
@@ -23,23 +22,11 @@ def build_lead_blocks(leads: Sequence[Lead], unread: Sequence[str], only_host: s
     if leads:
         lines = (_describe_lead(lead, only_host) for lead in leads)
         yield rich_text_block(bold_line("Leads", " (observations, not causes)"), bullet_list(lines))
-    if buttons := list(_build_buttons(leads)):
-        yield actions_block(*buttons)
+        yield actions_block(*build_command_buttons([lead.command for lead in leads]))
     if unread:
         yield context_block(describe_unread(unread))
 
 
 def _describe_lead(lead: Lead, only_host: str) -> Element:
     host = [] if lead.host == only_host else [text_run(f"{lead.host}: ", bold=True)]
-    command = [] if lead.show else [text_run(". See "), text_run(lead.command, code=True)]
-    return text_line(*host, text_run(lead.summary), *command)
-
-
-def _build_buttons(leads: Sequence[Lead]) -> Iterator[Element]:
-    """One button for each topic. If several leads have that topic, it shows all of their hosts without a filter."""
-    requests_by_topic: dict[str, list[ShowRequest]] = {}
-    for request in dict.fromkeys(lead.show for lead in leads if lead.show):
-        requests_by_topic.setdefault(request.topic, []).append(request)
-    for topic, requests in requests_by_topic.items():
-        hosts = ",".join(dict.fromkeys(request.target for request in requests))
-        yield build_show_button(requests[0] if len(requests) == 1 else ShowRequest(hosts, topic))
+    return text_line(*host, text_run(lead.summary))

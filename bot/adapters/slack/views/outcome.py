@@ -8,6 +8,7 @@ from types import MappingProxyType
 from bot.adapters.slack.receipts import ParentMessage
 from bot.adapters.slack.views.approver_notice import claim_button
 from bot.adapters.slack.views.blocks import Block, Message, actions_block
+from bot.adapters.slack.views.expected import EXPECTED_ACTION
 from bot.adapters.slack.views.next_step import EventsSinceDiagnosis, PendingApprovers, find_next_step
 from bot.adapters.slack.views.report import superseded_message
 from bot.adapters.slack.views.verdict import verdict_message
@@ -48,7 +49,11 @@ def add_outcomes(
         unclaimed_tokens = [
             approver.token for approver in approvers.values() if approver.token and not approver.claimed_by
         ]
-    footer = footer[-verdict.lasting :] if is_resolved else _add_claim_button(footer, unclaimed_tokens)
+    footer = (
+        _omit_expected_button(footer[-verdict.lasting :])
+        if is_resolved
+        else _add_claim_button(footer, unclaimed_tokens)
+    )
     return verdict_message(posted_verdict, footer, later_events)
 
 
@@ -71,12 +76,23 @@ def collect_events_since(
     )
 
 
+def _omit_expected_button(footer: Sequence[Block]) -> Sequence[Block]:
+    blocks = []
+    for block in footer:
+        if block["type"] != "actions":
+            blocks.append(block)
+        elif buttons := [button for button in block["elements"] if button["action_id"] != EXPECTED_ACTION]:
+            blocks.append(block | {"elements": buttons})
+    return blocks
+
+
 def _add_claim_button(footer: Sequence[Block], tokens: Sequence[str]) -> Sequence[Block]:
     """Add *I'm on it* to the footer. One click covers every pending fix in the message."""
     if not tokens:
         return footer
     button = claim_button("the pending fixes", " ".join(tokens))
-    actions_index = next((index for index, block in enumerate(footer) if block["type"] == "actions"), None)
+    # The buttons of leads come before those of the run.
+    actions_index = max((index for index, block in enumerate(footer) if block["type"] == "actions"), default=None)
     if actions_index is None:
         return (actions_block(button), *footer)
     blocks = list(footer)

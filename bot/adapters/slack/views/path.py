@@ -9,7 +9,6 @@ from bot.adapters.slack.views.blocks import (
     File,
     Message,
     actions_block,
-    actor_mention,
     bold_line,
     build_button,
     bullet_list,
@@ -21,7 +20,8 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.adapters.slack.views.leads import build_lead_blocks
-from bot.adapters.slack.views.verdict import step_lines
+from bot.adapters.slack.views.requester import build_requester_line
+from bot.adapters.slack.views.steps import build_step_blocks
 from bot.core.path.answer import (
     PathCapture,
     PathHop,
@@ -46,7 +46,7 @@ MAX_NOTIFICATION_LENGTH = 100
 _SEVERITY_PREFIX_BY_STATUS = {PathStatus.BROKEN: "Critical. ", PathStatus.SLOW: "Warning. "}
 
 
-def path_message(report: PathReport) -> Message:
+def path_message(report: PathReport, command: str = "") -> Message:
     heading, reason = split_summary(report)
     steps = list_manual_steps(report)
     text = _write_notification(report, heading, steps)
@@ -54,7 +54,8 @@ def path_message(report: PathReport) -> Message:
     if report.status is PathStatus.OK:
         line = bold_line(f"{heading}. ", text_run(reason))
         packet_elements = _list_packets(report.capture) if report.capture else ()
-        return Message(text, (rich_text_block(line, *timing_elements, *packet_elements), *build_path_footer(report)))
+        result = rich_text_block(line, *timing_elements, *packet_elements)
+        return Message(text, (result, *build_step_blocks(steps), *build_path_footer(report, command)))
     blocks = [header_block(heading)]
     if reason:
         if report.status in _SEVERITY_PREFIX_BY_STATUS:
@@ -70,12 +71,10 @@ def path_message(report: PathReport) -> Message:
         blocks.append(
             rich_text_block(*(_describe_proposal(proposal, report.broken_at or "") for proposal in report.proposals))
         )
-    if steps:
-        blocks.append(rich_text_block(bold_line("Manual steps"), *step_lines(steps)))
-    return Message(text, (*blocks, *build_path_footer(report)))
+    return Message(text, (*blocks, *build_step_blocks(steps), *build_path_footer(report, command)))
 
 
-def build_path_footer(report: PathReport) -> tuple[Block, ...]:
+def build_path_footer(report: PathReport, command: str = "") -> tuple[Block, ...]:
     """The leads, hops, buttons and requester, which stay in the message after its cause is fixed."""
     blocks = list(build_lead_blocks(report.leads, report.leads_unread))
     if report.status is not PathStatus.OK and not report.capture:
@@ -87,7 +86,8 @@ def build_path_footer(report: PathReport) -> tuple[Block, ...]:
         blocks.append(context_block("Unknown: " + "; ".join(report.unknown[:4])))
     if report.status is not PathStatus.OK:
         buttons = [_make_button(TRY_AGAIN, "Run again", report)]
-        if report.attempts.sent and not report.capture:
+        has_capture_step = any(step.command.endswith(" --capture") for step in list_manual_steps(report))
+        if report.attempts.sent and not report.capture and not has_capture_step:
             buttons.append(_make_button(CAPTURE, "Capture headers", report))
         blocks.append(actions_block(*buttons))
     count = report.attempts.sent
@@ -99,7 +99,7 @@ def build_path_footer(report: PathReport) -> tuple[Block, ...]:
         footnote = f"{format_count(report.request.sent, 'request')} sent."
     if report.status is PathStatus.OK:
         footnote = f"Path: {' → '.join(map(format_hop, report.hops[:MAX_HOPS]))}."
-    return (*blocks, rich_text_block(text_line("Requested by ", actor_mention(report.asker), f". {footnote}")))
+    return (*blocks, build_requester_line(report.asker, command, footnote))
 
 
 def list_path_files(report: PathReport) -> tuple[File, ...]:
@@ -117,7 +117,7 @@ def _write_notification(report: PathReport, heading: str, steps: Sequence[Manual
     needs_approval = any(proposal.refused is None for proposal in report.proposals)
     if needs_approval:
         next_step = " A fix needs approval."
-    elif steps:
+    elif steps and report.status is not PathStatus.OK:
         next_step = " It needs a manual fix."
     else:
         next_step = ""

@@ -7,7 +7,6 @@ from bot.adapters.slack.views.blocks import (
     Element,
     File,
     Message,
-    actor_mention,
     bold_line,
     bullet_list,
     context_block,
@@ -20,6 +19,7 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.adapters.slack.views.report import ThreadContent
+from bot.adapters.slack.views.requester import build_requester_line
 from bot.adapters.slack.views.status import SEVERITY_LABELS
 from bot.core.report.pods import HostPods, PodsReport, PodsRow
 from bot.core.report.pods_text import (
@@ -44,7 +44,7 @@ MAX_HOSTS = 8
 """Maximum number of hosts with a table in the thread. The file has all of them."""
 
 
-def pods_message(report: PodsReport) -> Message:
+def pods_message(report: PodsReport, command: str = "") -> Message:
     affected_rows = [(host, row) for host in report.hosts for row in host.rows if row.hurts]
     affected_rows.sort(key=lambda pair: min(_RANK[problem.severity] for problem in pair[1].hurts))
     hosts_label = report.hosts[0].host if len(report.hosts) == 1 else f"{len(report.hosts)} hosts"
@@ -66,7 +66,7 @@ def pods_message(report: PodsReport) -> Message:
         header_block(heading),
         rich_text_block(*parts),
         context_block(f"{footnote}run {report.run}"),
-        rich_text_block(text_line("Requested by ", actor_mention(report.asker))),
+        build_requester_line(report.asker, command),
     )
     return Message(notification_text(heading, *(summarize_pods(host) for host in report.hosts[:1])), blocks)
 

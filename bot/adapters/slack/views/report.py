@@ -10,7 +10,6 @@ from bot.adapters.slack.views.blocks import (
     File,
     Message,
     actions_block,
-    actor_mention,
     bold_line,
     build_button,
     bullet_list,
@@ -25,14 +24,10 @@ from bot.adapters.slack.views.blocks import (
 from bot.adapters.slack.views.change_card import RUN_AGAIN
 from bot.adapters.slack.views.expected import build_expected_lines, expected_button
 from bot.adapters.slack.views.leads import build_lead_blocks
+from bot.adapters.slack.views.requester import build_requester_line
 from bot.adapters.slack.views.show_button import build_show_button
-from bot.adapters.slack.views.verdict import (
-    early_verdict_message,
-    format_heading,
-    name_hosts,
-    step_lines,
-    unknown_block,
-)
+from bot.adapters.slack.views.steps import build_step_blocks
+from bot.adapters.slack.views.verdict import early_verdict_message, format_heading, name_hosts, unknown_block
 from bot.adapters.slack.views.watch import watch_progress_message
 from bot.core.report.coverage import describe_subjects, is_healthy, suggest_trace
 from bot.core.report.order import list_top_leads, list_unread_lead_sources
@@ -99,7 +94,7 @@ def run_progress_message(
 
 def failure_message(command: str, requester: str, reason: str) -> Message:
     subject = f"{command} did not finish."
-    blocks = (rich_text_block(bold_line(subject), text_line(reason)), _requester_line(requester, ""))
+    blocks = (rich_text_block(bold_line(subject), text_line(reason)), build_requester_line(requester))
     return Message(notification_text(subject, reason), blocks)
 
 
@@ -126,9 +121,9 @@ def build_guidance(report: Report, slash_command: str) -> Iterator[Block]:
 
 
 def build_run_footer(
-    verdict: Verdict, run: str, rerun_command: str, *, watch: bool = False, target: str = ""
+    verdict: Verdict, run: str, rerun_command: str, *, watch: bool = False, target: str = "", command: str = ""
 ) -> tuple[Block, ...]:
-    """`rerun_command` is the command that repeats the run.
+    """`rerun_command` is the command that repeats the run, and `command` is the one that a person has sent.
 
     With `watch`, a healthy result offers to repeat it as a watch. With `target`, it offers to show its state.
     """
@@ -164,7 +159,7 @@ def build_run_footer(
     passed_checks_text = ""
     if verdict.causes and verdict.hosts == 1 and verdict.checks:
         passed_checks_text = f"{format_count(verdict.checks, 'other check')} passed"
-    blocks.append(_requester_line(verdict.asker, passed_checks_text))
+    blocks.append(build_requester_line(verdict.asker, command, passed_checks_text))
     return tuple(blocks)
 
 
@@ -208,10 +203,10 @@ def manual_step_messages(
 def _steps_message(cause: VerdictCause, finding: Finding) -> Message:
     first_host, *other_hosts = cause.hosts
     heading = format_heading(cause, cause.harm)
-    lines = [bold_line(f"{heading}."), *step_lines(add_host_to_steps(finding.by_hand, first_host))]
+    blocks = list(build_step_blocks(add_host_to_steps(finding.by_hand, first_host), f"{heading}."))
     if other_hosts:
-        lines.append(text_line(f"The evidence has the commands for {name_hosts(other_hosts)}."))
-    return Message(notification_text(f"{heading}.", "It needs a manual fix."), (rich_text_block(*lines),))
+        blocks.append(rich_text_block(text_line(f"The evidence has the commands for {name_hosts(other_hosts)}.")))
+    return Message(notification_text(f"{heading}.", "It needs a manual fix."), tuple(blocks))
 
 
 def _describe_others(verdict: Verdict) -> str:
@@ -223,13 +218,6 @@ def _describe_others(verdict: Verdict) -> str:
     if any(not fix.card for cause in verdict.causes[1:] for fix in cause.fixes):
         sentences.append("Fixes are in the thread.")
     return " ".join(sentences)
-
-
-def _requester_line(requester: str, text: str) -> Block:
-    parts: list[Element | str] = ["Requested by ", actor_mention(requester)]
-    if text:
-        parts.append(f" · {text}")
-    return rich_text_block(text_line(*parts))
 
 
 def _unknown_hosts(verdict: Verdict) -> list[str]:

@@ -9,11 +9,9 @@ from bot.adapters.slack.views.blocks import (
     Message,
     bold_line,
     bullet_list,
-    fixed_width_text,
     header_block,
     local_time,
     notification_text,
-    numbered_item,
     rich_text_block,
     shorten_heading,
     text_line,
@@ -21,8 +19,9 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.adapters.slack.views.next_step import EventsSinceDiagnosis, NextStep, find_next_step, find_resolved_keys
+from bot.adapters.slack.views.steps import build_step_blocks
 from bot.core.report.coverage import describe_all_clear
-from bot.core.report.report import ManualStep, OpenFinding, Severity
+from bot.core.report.report import OpenFinding, Severity
 from bot.core.report.verdict import Unknown, Verdict, VerdictCause
 from bot.core.status.finding import ABSENT_STATES
 from bot.core.text import format_count, format_first_names, sanitize_text
@@ -111,21 +110,6 @@ def _build_message(verdict: Verdict, footer: Sequence[Block], since: EventsSince
     else:
         return _message_without_causes(verdict, footer, open_findings)
     return Message(text, (header_block(headline), *blocks, *footer))
-
-
-def step_lines(steps: Sequence[ManualStep]) -> Iterator[Element]:
-    """Numbered manual steps, each command in its own code block so that it can be copied."""
-    for number, step in enumerate(steps):
-        if step.on and step.run:
-            suffix = f". On {step.on}:"
-        elif step.run:
-            suffix = ":"
-        else:
-            suffix = "."
-        instruction = step.say.rstrip(".")
-        yield numbered_item(text_line(text_run(f"{instruction}{suffix}")), number)
-        if step.run:
-            yield fixed_width_text([sanitize_text(step.run, 1_000)])
 
 
 _CauseStep = tuple[VerdictCause, NextStep]
@@ -322,11 +306,10 @@ def _fix_blocks(cause: VerdictCause, step: NextStep, *, in_thread: bool) -> Iter
         card_link = [text_run(" "), text_link(step.card, "View request")] if step.card else []
         yield rich_text_block(text_line(text_run(step.lead, bold=True), text_run(step.text), *card_link))
     if step.manual and cause.by_hand:
-        title = text_run("Manual steps", bold=True)
         if in_thread:
-            yield rich_text_block(text_line(title, ": see the thread."))
+            yield rich_text_block(bold_line("Next steps", ": see the thread."))
         else:
-            yield rich_text_block(text_line(title), *step_lines(cause.by_hand))
+            yield from build_step_blocks(cause.by_hand)
     if step.text and not step.lead:
         yield rich_text_block(text_line(text_run(step.text)))
 

@@ -22,8 +22,9 @@ card: |
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.5:80 -i -w 0 --tun-type gue --tun-port 6080 --tun-remcsum -x 50 -y 10
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.5:80
   - Runs: # Rolls back if the service stops answering.
+  - Why: The server is dead (its address is unreachable).
   - Risk: medium
-  - Impact: the server is dead (its address is unreachable)
+  - Impact: if the server recovers, it gets no clients until it is added again
   - To keep it: If the table is loaded from a file at boot, save it again.
   - Result: 10.0.2.5:80 removed from 10.9.0.1:6379
   Undo: add 10.0.2.5:80 to 10.9.0.1:6379 again

@@ -17,8 +17,9 @@ card: |
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.3.1:80 -m -w 0
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.3.1:80
   - Runs: # Rolls back if the service stops answering.
+  - Why: The server is dead (its port is closed).
   - Risk: medium
-  - Impact: the server is dead (its port is closed); keepalived puts it back on restart
+  - Impact: if the server recovers, it gets no clients until it is added again; keepalived puts it back on restart
   - To keep it: Delete the real_server block at /etc/lvs.conf:9, and reload keepalived.
   - Result: 10.0.3.1:80 removed from 10.9.0.1:6379
   Undo: add 10.0.3.1:80 to 10.9.0.1:6379 again

@@ -19,8 +19,9 @@ card: |
   - Runs: ipvsadm -e -u '[fd00:9::1]:53' -r '[fd00:2::2]:53' -g -w 0
   - Runs: ipvsadm -d -u '[fd00:9::1]:53' -r '[fd00:2::2]:53'
   - Runs: # Rolls back if the service stops answering.
+  - Why: The server is dead (its address is unreachable).
   - Risk: medium
-  - Impact: the server is dead (its address is unreachable)
+  - Impact: if the server recovers, it gets no clients until it is added again
   - To keep it: If the table is loaded from a file at boot, save it again.
   - Result: [fd00:2::2]:53 removed from [fd00:9::1]:53/udp
   Undo: add [fd00:2::2]:53 to [fd00:9::1]:53/udp again

@@ -19,8 +19,9 @@ card: |
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.3.2:80
   - Runs: # Rolls back if the service stops answering.
   - Runs: # Watches for 31 s, and fails if keepalived puts it back.
+  - Why: The server is dead (its port is closed).
   - Risk: medium
-  - Impact: the server is dead (its port is closed); keepalived puts it back on restart, or when its health check recovers
+  - Impact: if the server recovers, it gets no clients until it is added again; keepalived puts it back on restart, or when its health check recovers
   - To keep it: Delete the real_server block at /etc/lvs.conf:9, and reload keepalived.
   - Result: 10.0.3.2:80 removed from 10.9.0.1:6379
   Undo: add 10.0.3.2:80 to 10.9.0.1:6379 again

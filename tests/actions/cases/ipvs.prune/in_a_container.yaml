@@ -19,8 +19,9 @@ card: |
   - Runs: nsenter -t 4711 -n ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:80 -m -w 0
   - Runs: nsenter -t 4711 -n ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.2:80
   - Runs: # Rolls back if the service stops answering.
+  - Why: The server is dead (its port is closed).
   - Risk: medium
-  - Impact: the server is dead (its port is closed)
+  - Impact: if the server recovers, it gets no clients until it is added again
   - To keep it: If the table is loaded from a file at boot, save it again.
   - Result: 10.0.2.2:80 removed from 10.9.0.1:6379
   Undo: add 10.0.2.2:80 to 10.9.0.1:6379 again

@@ -6,7 +6,8 @@ facts:
         {use: refusing, count: 0, options: -m -w 1}
 table: {keepalived_unread: true}
 plan:
-  impact: the server is dead (its port is closed); keepalived may put it back (its configuration was not read)
+  why: The server is dead (its port is closed).
+  impact: if the server recovers, it gets no clients until it is added again; keepalived may put it back (its configuration was not read)
 card: |
   remove 10.0.2.2:80 from 10.9.0.1:6379
   IPVS stops sending new clients to 10.0.2.2:80.
@@ -19,8 +20,9 @@ card: |
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:80 -m -w 0
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.2:80
   - Runs: # Rolls back if the service stops answering.
+  - Why: The server is dead (its port is closed).
   - Risk: medium
-  - Impact: the server is dead (its port is closed); keepalived may put it back (its configuration was not read)
+  - Impact: if the server recovers, it gets no clients until it is added again; keepalived may put it back (its configuration was not read)
   - To keep it: Remove the server from keepalived's configuration, and reload keepalived.
   - Result: 10.0.2.2:80 removed from 10.9.0.1:6379
   Undo: add 10.0.2.2:80 to 10.9.0.1:6379 again

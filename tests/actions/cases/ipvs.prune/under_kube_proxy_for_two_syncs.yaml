@@ -24,8 +24,9 @@ card: |
   - Runs: # Rolls back if the service stops answering.
   - Runs: # Watches for 31 s, and fails if kube-proxy puts it back.
   - Runs: # Watches for another 31 s.
+  - Why: The server is dead (its port is closed).
   - Risk: medium
-  - Impact: the server is dead (its port is closed); kube-proxy puts it back if it is an endpoint
+  - Impact: if the server recovers, it gets no clients until it is added again; kube-proxy puts it back if it is an endpoint
   - To keep it: Restart kube-proxy on this node if it is not syncing.
   - Result: 10.0.2.2:80 removed from 10.9.0.1:6379
   Undo: add 10.0.2.2:80 to 10.9.0.1:6379 again
