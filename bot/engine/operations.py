@@ -78,7 +78,7 @@ from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import HoldReason
 from bot.engine.ports.store import StorePort, StoreUnavailable
 from bot.engine.read_log import try_append
-from bot.engine.show.read import TopicReader, choose_namespace, count_host
+from bot.engine.show.read import Peers, TopicReader, choose_namespace, count_host, index_addresses
 from bot.engine.show.topics import require_topic
 from bot.engine.status import read_still_open
 from bot.engine.trends.config_history import ConfigHistory, RecentChanges
@@ -265,10 +265,25 @@ class OperationsService:
         netns = choose_namespace(topic, request.target, request.params.get(NETNS_PARAM, ""))
         reader = TopicReader(self.observer, topic, match, netns)
         host_count = len(select_hosts(self.inventory, await self._resolve_target(request.target)))
+        peers = Peers(index_addresses(self.inventory.hosts.values()), are_shown=not request.hide_peers)
         build_table = partial(
-            count_host, topic.name, match=match, max_rows=max(MAX_ROWS, MAX_LISTED_ROWS // host_count)
+            count_host, topic.name, match=match, max_rows=max(MAX_ROWS, MAX_LISTED_ROWS // host_count), peers=peers
         )
-        fields, hosts = await self._tabulate(request, on_progress, reader, (), build_table, summarize)
+        visits: dict[str, tuple[Host, VisitResult]] = {}
+        compares_ends = topic.name == "connections" and host_count == 2 and not netns  # noqa: PLR2004 - both ends
+
+        def count_visit(host: Host, visit: VisitResult) -> HostCounts:
+            if compares_ends:
+                visits[host.name] = host, visit
+            return build_table(host, visit)
+
+        fields, hosts = await self._tabulate(request, on_progress, reader, (), count_visit, summarize)
+        if compares_ends:
+            pair = [visits[host.host] for host in hosts]
+            hosts = tuple([
+                await compute(is_large_visit(own[1]), build_table, *own, peers=replace(peers, other=other))
+                for own, other in zip(pair, reversed(pair), strict=True)
+            ])  # fmt: skip
         if topic.identify:
             is_large = sum(len(host.rows) for host in hosts) > MAX_INLINE_ROWS
             fields["comparison"] = await compute(

@@ -25,6 +25,10 @@ def test_services_and_logs_agree_with_systemd(controller: Machine, machine: Mach
     assert {("shop.service", "failed"), ("nginx.service", "active")} <= before & after <= states
     assert "shop.service failed (exit-code, status 3" in netdiag.cli("show", machine.name, "services", "failed").stdout
 
+    machine.sh("systemctl disable --now nginx; systemctl daemon-reload")
+    (host,) = netdiag.json("show", machine.name, "services", "name=nginx")["hosts"]
+    assert [(row["name"], row["state"]) for row in host["rows"]] == [("nginx.service", "inactive")]
+
     (host,) = netdiag.json("show", machine.name, "logs", "10.7.0.2")["hosts"]
     line_count = int(machine.sh("journalctl -q | grep -c 10.7.0.2:5432"))
     assert sum(row["count"] for row in host["rows"] if row["section"] == "journal") == line_count

@@ -321,8 +321,8 @@
 - {program: '%-32s%.20s', input: "7 <N> pipe:[5]", output: "/proc/7/fd pipe:[5]"}
 - {program: '"/limits", "/proc/"', input: <N>, output: "/proc/<N>/stat /proc/<N>/limits /proc/<N>/cgroup"}
 - program: in_sockets
-  input: "/proc/9999999/fd                socket:[<N>]\nsockets                         \ntcp ESTAB <N> <N+5> a:1 b:2 ino:<N> sk:1"
-  output: "tcp ESTAB <N> <N+5> a:1 b:2 [9999999]"
+  input: "/proc/9999999/fd                socket:[<N>]\nsockets                         \ntcp ESTAB <N> <N+5> a:1 b:2 ino:<N> sk:1\n\t rto:1 retrans:0/<N> lastsnd:<N>"
+  output: "tcp ESTAB <N> <N+5> a:1 b:2 [9999999]\n+ rto:1 retrans:0/<N> lastsnd:<N>"
 - {program: 'print "listen", $1', vars: {ss_family: 4}, input: "<N> <N+5> *:80 *:* ino:<N>", output: "listen LISTEN <N> <N+5> 0.0.0.0:80 *:*"}
 - {program: "RLENGTH - 1)\n  }\n}\n{ print }", input: "<N> <N+5> :::80 :::* ino:<N>", output: "<N> <N+5> *:80 :::* ino:<N>"}
 - program: function print_table(path,
@@ -337,12 +337,12 @@
 - {program: 'line[NR] = $0 } END', input: "<N> 01", output: "<N> 01"}
 - program: function read_sockstat
   input: ""
-  proc_net: {sockstat: "TCP: inuse 1 orphan 0 tw 0 alloc <N>", tcp: "0: a b 0A c d e 0 0 <N>"}
-  output: "tcp 1 <N>\n<N> 0A"
+  proc_net: {sockstat: "TCP: inuse 1 orphan 0 tw 0 alloc <N>", tcp: "0: a:0050 b:0000 0A c d e 0 0 <N>"}
+  output: "tcp 1 <N>\n<N> 0A tcp"
 - program: in_tables
   env: {VISIT: 1}
-  input: "/proc/7/fd                      socket:[<N>]\ntables                          \ntcp 1 1\n<N> 08\n<N+1> 0A"
-  output: "disconnected 0\nholds 7 1 1 1 0 0"
+  input: "/proc/7/fd                      socket:[<N>]\ntables                          \ntcp 1 1\n<N> 08 tcp >a:1\n<N+1> 0A tcp"
+  output: "disconnected 0\nholds 7 1 1 1 0 0\ntype 7 1 tcp\npeer 7 1 tcp >a:1"
 - {program: '$1 == "holds" { print $2 }', input: "holds 7 <N>\n<N> -", output: "7\n<N>"}
 
 # Use of a real server

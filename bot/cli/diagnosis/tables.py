@@ -1,5 +1,6 @@
 """`netdiag show`, and the commands of four of its topics: `sockets`, `queues`, `sysctl` and `ipvs-table`."""
 
+from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 from typing import Annotated
@@ -168,12 +169,23 @@ def print_counts(
     elif report.is_table:
         terminal.stdout().print(render_counts(report))
     else:
-        sections = (
-            describe.list_shared_sections(report.comparison) if report.comparison else describe.list_sections(report)
-        )
-        for line in describe.format_document(report, sections).splitlines():
-            terminal.print_line(line)
+        _print_listing(report)
     raise typer.Exit(0 if report.known else EXIT_UNKNOWN)
+
+
+def _print_listing(report: CountsReport) -> None:
+    sections = describe.list_shared_sections(report.comparison) if report.comparison else describe.list_overview(report)
+    footer = []
+    if describe.is_grouped(report) and any(row["direction"] for host in report.hosts for row in host.rows):
+        # Thousands of lines would scroll the summary off the screen.
+        sections = {name: lines if name.endswith("Listening") else _shorten(lines) for name, lines in sections.items()}
+        footer = ["", describe.FILTER_ADVICE]
+    for line in (*describe.format_document(report, sections).splitlines(), *footer):
+        terminal.print_line(line)
+
+
+def _shorten(lines: Sequence[str]) -> Sequence[str]:
+    return lines if len(lines) <= MAX_ROWS else [*lines[:MAX_ROWS], f"and {len(lines) - MAX_ROWS:,} more lines"]
 
 
 def render_counts(report: CountsReport) -> Group:
@@ -189,4 +201,6 @@ def render_counts(report: CountsReport) -> Group:
         if report.comparison
         else []
     )
-    return Group(summary, *differences, *([table] if rows else []), *map(Text, counts.list_timeouts(report)), *gaps)
+    notes = map(Text, (*counts.list_timeouts(report), *describe.list_topic_notes(report)))
+    details = map(Text, describe.list_summary_lines(report))
+    return Group(summary, *details, *differences, *([table] if rows else []), *notes, *gaps)

@@ -20,7 +20,7 @@ from bot.core.report.leads import Lead
 from bot.core.report.measure import format_scope, split_measure_key
 from bot.core.report.pods import COLUMNS, PodsReport, PodsRow
 from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, ManualStep, Proposal, Report
-from bot.core.show.describe import describe_difference, summarize_topic
+from bot.core.show.describe import describe_difference, list_summary_lines, summarize_topic
 from bot.core.status.change import Records, change_status
 from bot.core.text import sanitize_text
 from bot.core.timestamps import EPOCH, format_timestamp
@@ -165,6 +165,7 @@ def answer_topic(report: CountsReport) -> values.TopicAnswer:
         from_host=values.TopicText(
             summary=_truncate(summarize_topic(report)),
             differences=tuple(_truncate(describe_difference(difference)) for difference in differences),
+            counts=tuple(map(_truncate, list_summary_lines(report))),
         ),
         hosts=tuple(_answer_host_topic(report, host, max_rows) for host in hosts),
         left_out="; ".join(filter(None, (hosts_note, differences_note, rows_note))),

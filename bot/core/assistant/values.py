@@ -368,6 +368,7 @@ class TopicText(FrozenModel):
 
     summary: str
     differences: tuple[str, ...] = ()
+    counts: tuple[str, ...] = ()
 
 
 class TopicAnswer(Answer):

@@ -44,7 +44,7 @@ PARAMETERS = {
     "sysctl_paths": "(/proc/sys/(net(/[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+)*)+|fs/file-max)( |$))*!secret|_key( |$)",
     **dict.fromkeys(("show_netns", "filter_netns"), "[0-9]*"),
     "show_text": "[0-9.]*",
-    "sysctl_only_writable": "0|1",
+    **dict.fromkeys(("show_details", "sysctl_only_writable"), "0|1"),
     "sysctl_patterns": "([A-Za-z0-9_*-]+( |$))*",
     "sysctl_namespaces": "([0-9]+( |$))*",
     "ipvs_servers": f"((host|[0-9]+) (-t|-u|--sctp-service) {_ENDPOINT_PATTERN} {_ENDPOINT_PATTERN}( |$))*",

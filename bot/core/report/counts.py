@@ -18,6 +18,8 @@ MAX_LISTED_ROWS = 200_000
 MATCH_PARAM = "match"
 """The parameter of a request that has its filter."""
 NETNS_PARAM = "netns"
+KERNEL_DEFAULT = "kernel_default"
+"""The key of a row that is 1 if every host has such a row, such as the routes of the `local` table."""
 
 
 class CountedThing(StrEnum):
@@ -153,7 +155,7 @@ def rank_row(thing: str, row: Row) -> tuple[float, ...]:
     """The sort key of a row in a ranked table. The largest comes first."""
     if thing == CountedThing.SOCKETS:
         return (_get_number(row, "sockets"),)
-    return is_full(row), _get_number(row, "fill"), _get_number(row, "waiting")
+    return is_full(row), _get_number(row, "fill"), _get_number(row, "waiting"), row.get("protocol") != "unix"
 
 
 def _get_number(row: Row, name: str) -> float:
@@ -174,12 +176,20 @@ def tabulate_counts(report: CountsReport, max_rows: int) -> tuple[tuple[str, ...
         columns = (columns[0], CountColumn("host", "host"), *columns[1:])
     table_rows: list[tuple[str, ...]] = []
     rows = list_rows(report)[:max_rows]
-    for (_, _, service), group in groupby(rows, lambda row: (row["host"], row.get("place"), row.get("service"))):
+    for (_, _, service), members in groupby(rows, lambda row: (row["host"], row.get("place"), row.get("service"))):
+        group = list(members)
         if service:  # a row of its own, as in ipvsadm
             empty_cells = [""] * (len(columns) - 1)
-            table_rows.append((str(service), *empty_cells))
+            table_rows.append((f"{service} {describe_scheduling(group[0])}".strip(), *empty_cells))
         table_rows += [tuple(format_cell(row, column.name) for column in columns) for row in group]
     return tuple(column.heading for column in columns), table_rows
+
+
+def describe_scheduling(row: Row) -> str:
+    """The scheduler and persistence of a virtual service, such as "wrr, persistent 300 s"."""
+    seconds = row.get("persistence", 0)
+    persistence = "persistent" if seconds is None else f"persistent {seconds} s" if seconds else ""
+    return ", ".join(filter(None, (str(row.get("scheduler") or ""), persistence)))
 
 
 def list_timeouts(report: CountsReport) -> Iterator[str]:
@@ -262,7 +272,8 @@ def _summarize_queues(rows: Sequence[Row], top_listener: str) -> str:
         return f"the accept queue of {top_listener} is full"
     if rows[0]["waiting"]:
         return f"the fullest accept queue is {top_listener} ({format_cell(rows[0], 'waiting')})"
-    return "all TCP accept queues are empty"
+    has_unix = any(row.get("protocol") == "unix" for row in rows)
+    return "all accept queues are empty" if has_unix else "all TCP accept queues are empty"
 
 
 def _summarize_sysctls(rows: Sequence[Row], match: str) -> str:
@@ -283,7 +294,7 @@ _EMPTY_TABLE_MESSAGES: Mapping[str, str] = {
 }
 _MATCHED_THINGS: Mapping[str, str] = {
     CountedThing.SOCKETS: "process with a socket",
-    CountedThing.QUEUES: "TCP listener",
+    CountedThing.QUEUES: "listener",
     CountedThing.SYSCTL: "net.* sysctl",
     CountedThing.IPVS_TABLE: "virtual service or real server",
 }

@@ -33,6 +33,8 @@ class RunRequest:
     """Seconds for which the visits are repeated: see `bot.core.report.watch`. 0: a single visit."""
     with_leads: bool = False
     """Whether to search for leads. They reveal the same state as `show`, so guests get none."""
+    hide_peers: bool = False
+    """Whether `sockets` omits the peers of each process. Guests may not see who talks to whom."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,14 +1,18 @@
 """Turns the result of `show` into the headline, sections and notes that every front end displays."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 from bot.core.report import counts
-from bot.core.report.counts import MAX_LISTED_ROWS, Comparison, CountsReport, Difference, HostGroup, Row
+from bot.core.report.counts import KERNEL_DEFAULT, MAX_LISTED_ROWS, Comparison, CountsReport, Difference, HostGroup, Row
+from bot.core.show.connections import ONE_SIDED, ONE_SIDED_HEADING, group_connections
+from bot.core.show.summary import summarize_rows
 from bot.core.text import format_count, sanitize_text
 
 MAX_NAMED_HOSTS = 2
 MAX_GROUPS = 4
+FILTER_ADVICE = "For each connection with its RTT, timers and idle time, add a port, peer, process or state."
+DEFAULTS_HEADING = "Kernel defaults"
 
 Sections = Mapping[str, Sequence[str]]
 """Lines by their heading, which may be empty."""
@@ -19,7 +23,7 @@ def summarize_topic(report: CountsReport) -> str:
     if report.is_table and not report.comparison:
         return counts.summarize_counts(report)
     matching = f' matching "{sanitize_text(report.match, 80)}"' if report.match else ""
-    kinds = Counter(str(row.get("kind")) for host in report.hosts for row in host.rows)
+    kinds = _count_kinds(report)
     if report.comparison:
         summary = f"{_format_amount(len(report.comparison.differences), 'difference')} in {report.thing}{matching}"
     elif kinds:
@@ -32,6 +36,22 @@ def summarize_topic(report: CountsReport) -> str:
     return f"{report.subject}: {summary}{suffix}"
 
 
+def _count_kinds(report: CountsReport) -> Mapping[str, int]:
+    rows = [row for host in report.hosts for row in host.rows]
+    if report.thing != "connections":
+        return Counter("kernel default" if row.get(KERNEL_DEFAULT) else str(row.get("kind")) for row in rows)
+    one_sided_count = sum(ONE_SIDED in row for row in rows)
+    # A connection between two of the hosts has a socket on each.
+    noun = "connection" if len(report.hosts) == 1 else "connected socket"
+    kinds = {
+        "one-sided connection": one_sided_count,
+        f"other {noun}" if one_sided_count else noun: sum(bool(row["direction"]) for row in rows) - one_sided_count,
+        "listener": sum(row["section"] == "Listening" for row in rows),
+        "bound socket": sum(row["state"] == "BOUND-INACTIVE" for row in rows),
+    }
+    return {kind: count for kind, count in kinds.items() if count}
+
+
 def _format_amount(count: int, noun: str) -> str:
     if count == 1:
         return f"1 {noun}"
@@ -39,10 +59,8 @@ def _format_amount(count: int, noun: str) -> str:
     return f"{count:,} {plural}" if count else f"no {plural}"
 
 
-def summarize_states(report: CountsReport) -> str:
-    """Such as "1,200 ESTAB, 3 SYN-SENT". Empty if the rows have no state."""
-    states = Counter(row.get("state") for host in report.hosts for row in host.rows)
-    return ", ".join(f"{count:,} {state}" for state, count in states.most_common() if state)
+def list_summary_lines(report: CountsReport) -> list[str]:
+    return [f"{label}: {counts}" for label, counts in summarize_rows(report).items()]
 
 
 def describe_difference(difference: Difference) -> str:
@@ -73,12 +91,26 @@ def list_sections(report: CountsReport) -> Sections:
     """Every row of every host."""
     if report.is_table:
         return {"": _align_table(report)}
+    return _build_sections(report, iter)
+
+
+def list_overview(report: CountsReport) -> Sections:
+    """Like `list_sections`, but similar connections share a line unless a filter has selected them."""
+    return _build_sections(report, group_connections) if is_grouped(report) else list_sections(report)
+
+
+def is_grouped(report: CountsReport) -> bool:
+    return report.thing == "connections" and not report.match
+
+
+def _build_sections(report: CountsReport, arrange: Callable[[Sequence[Row]], Iterable[Row]]) -> Sections:
     sections: dict[str, list[str]] = {}
     for host in report.hosts:
         prefix = f"{host.host}: " if len(report.hosts) > 1 else ""
-        for row in host.rows:
-            sections.setdefault(f"{prefix}{row['section']}".removesuffix(": "), []).append(_format_row(row))
-    return sections
+        for row in arrange(host.rows):
+            heading = DEFAULTS_HEADING if row.get(KERNEL_DEFAULT) else row["section"]
+            sections.setdefault(f"{prefix}{heading}".removesuffix(": "), []).append(_format_row(row))
+    return dict(sorted(sections.items(), key=lambda section: ONE_SIDED_HEADING not in section[0]))
 
 
 def _format_row(row: Row) -> str:
@@ -95,6 +127,10 @@ def list_notes(report: CountsReport) -> Iterator[str]:
     """What the answer lacks, and then the facts about the topic as a whole."""
     yield from counts.list_gaps(report, MAX_LISTED_ROWS)
     yield from counts.list_timeouts(report)
+    yield from list_topic_notes(report)
+
+
+def list_topic_notes(report: CountsReport) -> Iterator[str]:
     for note, count in Counter(note for host in report.hosts for note in host.notes).items():
         if count == len(report.hosts):
             yield note
@@ -106,6 +142,6 @@ def format_document(report: CountsReport, sections: Sections) -> str:
     """The whole answer as plain text. Rows are indented, so that none can pass for a heading."""
     if report.comparison and report.comparison.differences:
         sections = {"Differences": list(map(describe_difference, report.comparison.differences)), **sections}
-    paragraphs = ["\n".join([summarize_topic(report), *list_notes(report)])]
+    paragraphs = ["\n".join([summarize_topic(report), *list_summary_lines(report), *list_notes(report)])]
     paragraphs += ("\n  ".join([heading, *lines]).removeprefix("\n") for heading, lines in sections.items())
     return "\n\n".join(paragraphs) + "\n"

@@ -70,6 +70,11 @@ def combine_services(snapshot: Snapshot, selection: Selection) -> RowListing:
         rows += (_describe_unit(unit, with_age=bool(selection.match)) for unit in units.units)
         if all(unit.enabled is None for unit in units.units):
             notes.append("Without systemd, only services that have a pid file are listed.")
+        elif units.unloaded is None:
+            notes.append("Stopped units that systemd has unloaded are not listed.")
+        else:
+            unloaded = (UnitState(name=name, state="inactive", detail="dead") for name in units.unloaded)
+            rows += (_describe_unit(unit, with_age=False) for unit in unloaded)
     if isinstance(engines, ContainerEngineFacts):
         rows += map(_describe_container, engines.containers)
     rows.sort(key=lambda row: _RANK_BY_STATE.get(str(row["state"]), 0))

@@ -6,7 +6,7 @@ from bot.core.text import format_count, format_first_names
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.probes._listings.ipvs import TIMEOUT_NAMES, IpvsListing, ListedServer, ListedService
-from bot.probes._listings.queues import AcceptQueue, QueueListing
+from bot.probes._listings.queues import UNIX_NOT_READ, AcceptQueue, QueueListing
 from bot.probes._listings.sockets import SocketHolder, SocketListing
 from bot.probes._listings.sysctls import NamespaceSysctls, SysctlListing
 from bot.probes.ipvs.facts import IpvsFacts
@@ -74,7 +74,7 @@ def read_queues(snapshot: Snapshot) -> QueueListing | Unknown:
         if listener.send_q is not None  # `facts.unseen` says that ss is missing
     ]
     share, unseen = _check_namespaces(snapshot, facts.skipped)
-    return QueueListing(queues=queues, read=share, unseen=facts.unseen + unseen)
+    return QueueListing(queues=queues, read=share, unseen=facts.unseen + unseen, notes=(UNIX_NOT_READ,))
 
 
 def read_sysctls(snapshot: Snapshot) -> SysctlListing | Unknown:
@@ -105,6 +105,8 @@ def read_ipvs(snapshot: Snapshot) -> IpvsListing | Unknown:
         ListedService(
             service=service.service,
             place=service.netns_label,
+            scheduler=service.scheduler,
+            persistence=None if service.persistent else 0,
             servers=servers.get((service.netns, service.service), []),
         )
         for service in facts.services

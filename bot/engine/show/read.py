@@ -1,15 +1,17 @@
 """Reads one topic from a host."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from bot.core.errors import RequestError
 from bot.core.gate.requests import REINSTALL_ADVICE
 from bot.core.hosts.cluster import OBJECT_NAME
+from bot.core.hosts.endpoint import parse_address
 from bot.core.hosts.host import Host, HostFailure, Transport
 from bot.core.report.counts import COLUMNS, MAX_LISTED_ROWS, HostCounts
-from bot.core.text import sanitize_text
+from bot.core.show.connections import ONE_SIDED, OtherHost
+from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import Facts, Probe, Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.diagnosis.observe import Observer
@@ -22,7 +24,7 @@ from bot.probes._listings.ipvs import IpvsListing
 from bot.probes._listings.namespaces import Listing
 from bot.probes._listings.rows import RowListing
 from bot.probes._listings.sockets import SocketListing
-from bot.probes.netns.names import HOST, resolve_namespace
+from bot.probes.netns.names import HOST, get_name, resolve_namespace
 
 MAX_FILTER_LENGTH = 200
 _OUTDATED_GATE = "`netdiag gate script`"
@@ -32,12 +34,12 @@ _NAMESPACE_LABELS = replace(netns_probe.PROBE, after=netns_probe.PROBE.labels)
 
 
 def choose_namespace(topic: Topic, target: str, netns: str) -> str:
-    """A table covers every namespace by default. Other topics cover the host's own, or the pod that is the target."""
+    """The namespace to read, or "" for the topic's default. A pod as the target selects its own, except in a table."""
     if topic.name in COLUMNS:
         return netns
     if not netns and topic.has_namespaces and OBJECT_NAME.fullmatch(target):
         return target
-    return "" if netns.lower() == HOST else netns
+    return "" if netns.lower() == HOST and not topic.covers_all_namespaces else netns
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,14 +66,24 @@ class TopicReader:
         if host.transport is Transport.REPLAY:
             return await self._fall_back(host, "a recording has only what a diagnosis reads")
         visit = await (self._visit_namespace(host) if self.netns else self._visit_topic(host))
-        outcome = visit if isinstance(visit, HostFailure) else visit.facts(self.topic.probe.name)
-        if isinstance(outcome, HostFailure | Unknown) and _OUTDATED_GATE in outcome.reason:
+        if self._is_refused_as_unknown(visit):
             return await self._fall_back(host, f"its gate is too old for this command. To upgrade, {REINSTALL_ADVICE}")
         return visit
 
+    def _is_refused_as_unknown(self, visit: VisitResult) -> bool:
+        outcome = visit if isinstance(visit, HostFailure) else visit.facts(self.topic.probe.name)
+        return isinstance(outcome, HostFailure | Unknown) and _OUTDATED_GATE in outcome.reason
+
     async def _visit_topic(self, host: Host, netns_id: str = "") -> VisitResult:
-        probe = self.topic.bind_probe(self.topic.probe, self.topic.select(self.match, netns_id))
-        return await self._run(host, [probe.name, *self.topic.more_probes], probe, _NAMESPACE_LABELS)
+        selection = self.topic.select(self.match, netns_id)
+        names = [self.topic.probe.name, *self.topic.more_probes]
+        probe = self.topic.bind_probe(self.topic.probe, selection)
+        visit = await self._run(host, names, probe, _NAMESPACE_LABELS)
+        if self._is_refused_as_unknown(visit):
+            older_probe = self.topic.bind_probe(self.topic.probe, replace(selection, is_gate_current=False))
+            if older_probe.script != probe.script:
+                return await self._run(host, names, older_probe, _NAMESPACE_LABELS)
+        return visit
 
     async def _visit_namespace(self, host: Host) -> VisitResult:
         names = await self._run(host, [_NAMESPACE_LABELS.name], _NAMESPACE_LABELS)
@@ -111,8 +123,55 @@ def _resolve_namespace(name: str, snapshot: Snapshot) -> str | Unknown:
     return facts if isinstance(facts, Unknown) else Unknown("unexpected facts")
 
 
+@dataclass(frozen=True, slots=True)
+class Peers:
+    """What is known about the hosts at the other end of connections."""
+
+    host_by_address: Mapping[str, str] = field(default_factory=dict)
+    are_shown: bool = True
+    other: tuple[Host, VisitResult] | None = None
+    """The other host of a request for two."""
+
+
+def index_addresses(hosts: Iterable[Host]) -> dict[str, str]:
+    """The inventory's names by address. An address that several hosts share, such as that of a NAT, names none."""
+    names_by_address: dict[str, list[str]] = {}
+    for host in hosts:
+        if (address := parse_address(host.address)) and not address.is_loopback and host.name != host.address:
+            names_by_address.setdefault(str(address), []).append(host.name)
+    return {address: names[0] for address, names in names_by_address.items() if len(names) == 1}
+
+
+def _find_other_host(topic: Topic, peers: Peers) -> OtherHost | None:
+    """A socket is missing only on a host that was read completely, in all of its namespaces."""
+    if peers.other is None:
+        return None
+    host, visit = peers.other
+    listing = None if isinstance(visit, HostFailure) else visit.facts(topic.probe.name)
+    if not isinstance(listing, RowListing) or listing.unseen or listing.notes:
+        return None
+    return OtherHost(host.name, host.address, listing.rows)
+
+
+def _name_other_namespaces(visit: Snapshot) -> Iterator[str]:
+    facts = visit.facts("netns")
+    if not isinstance(facts, netns_probe.NetnsFacts):
+        yield "Only the host's own network namespace was read."
+        return
+    ids = [*(namespace.id for namespace in facts.namespaces.values() if not namespace.host), *facts.pinned]
+    if ids:
+        names = format_first_names(sorted(get_name(facts, netns) for netns in ids), 3)
+        yield f"Other network namespaces are not included: {names}. To see one, add netns=NAME."
+
+
 def count_host(
-    kind: str, host: Host, visit: VisitResult, match: str = "", max_rows: int = MAX_LISTED_ROWS
+    kind: str,
+    host: Host,
+    visit: VisitResult,
+    match: str = "",
+    max_rows: int = MAX_LISTED_ROWS,
+    *,
+    peers: Peers | None = None,
 ) -> HostCounts:
     """One host's rows of the topic `kind`, or why they could not be read."""
     if isinstance(visit, HostFailure):
@@ -121,6 +180,11 @@ def count_host(
     gaps = [f"read without root: {sanitize_text(visit.not_root_reason, 300)}"] if visit.not_root_reason else []
     namespace = visit.facts(_SELECTED)
     selection = topic.select(match, namespace.id if isinstance(namespace, _SelectedNamespace) else "")
+    if peers:
+        other_host = _find_other_host(topic, peers)
+        selection = replace(
+            selection, host_by_address=peers.host_by_address, shows_peers=peers.are_shown, other_host=other_host
+        )
     listing = visit.facts(topic.probe.name)
     if topic.combine and visit.outcomes.keys() >= set(topic.more_probes):
         listing = topic.combine(visit, selection)
@@ -135,6 +199,11 @@ def count_host(
     if isinstance(listing, RowListing) and not listing.unseen:
         gaps = []  # any user can read routes, for example
     rows = topic.list_rows(listing, selection)
+    notes = list(listing.notes)
+    if topic.has_namespaces and not topic.covers_all_namespaces and not selection.netns:
+        notes += _name_other_namespaces(visit)
+    if selection.other_host and any(ONE_SIDED in row for row in rows):
+        notes.append("A socket also appears to be missing if its connection opened or closed during the read.")
     return HostCounts.model_construct(  # validation would copy every row
         host=host.name,
         rows=tuple(rows[:max_rows]),
@@ -143,6 +212,6 @@ def count_host(
         skipped=listing.skipped if isinstance(listing, SocketListing) else 0,
         unread=(*gaps, *listing.unseen),
         timeouts=listing.timeouts if isinstance(listing, IpvsListing) else {},
-        notes=listing.notes if isinstance(listing, RowListing) else (),
+        notes=tuple(notes),
         seconds=seconds,
     )

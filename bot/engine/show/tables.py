@@ -1,19 +1,27 @@
-"""Builds the rows of the topics that are tables: sockets, accept queues, sysctls and IPVS real servers."""
+"""Builds the rows of the topics that cover all namespaces: sockets, connections, queues, sysctls and IPVS."""
 
 import re
+from collections import Counter
 from fnmatch import fnmatchcase
 from functools import partial
 from typing import Any
 
 from bot.core.report.counts import CountedThing, Row, rank_row
 from bot.core.report.show_request import split_filter
+from bot.core.show.connections import mark_one_sided, name_peers
 from bot.core.show.filter_terms import Term
 from bot.core.show.row_filter import select_rows
 from bot.core.text import format_first_names
 from bot.core.visit.probe import Probe
-from bot.engine.show.topic import Selection
+from bot.core.visit.program import with_parameters
+from bot.engine.show.topic import Selection, pass_selection
 from bot.probes import sysctl_net
 from bot.probes._listings import ipvs, queues, sockets, sysctls
+from bot.probes._listings.rows import RowListing
+from bot.probes._shared.text import format_socket
+
+_NON_SOCKETS = ("file", "pipe")
+_PROTOCOL_LABELS = {"tcp": "TCP", "udp": "UDP", "unix": "Unix", "icmp": "ICMP"}
 
 
 def round_share(share: float | None) -> float | None:
@@ -31,11 +39,56 @@ def list_sockets(listing: sockets.SocketListing, selection: Selection) -> list[R
             "limit": holder.fd_limit or None,
             "fill": round(holder.descriptors / holder.fd_limit, 3) if holder.fd_limit else None,
             "place": holder.place,
+            "descriptors": holder.descriptors,
+            "types": _describe_types(holder),
+            "peers": ", ".join(_describe_peer(peer, selection) for peer in holder.peers if selection.shows_peers),
         }
         for holder in listing.holders
         if selection.includes(holder.netns)
     ]
     return sorted(selection.filter(rows), key=partial(rank_row, CountedThing.SOCKETS), reverse=True)
+
+
+def _describe_types(holder: sockets.SocketHolder) -> str:
+    if not holder.types:
+        return ""
+    unknown_sockets = holder.sockets - sum(count for name, count in holder.types.items() if name not in _NON_SOCKETS)
+    counts = Counter(
+        {name if name in _NON_SOCKETS else f"{_label(name)} socket": n for name, n in holder.types.items()}
+    )
+    counts["unconnected or other socket"] = unknown_sockets
+    counts["other descriptor"] = holder.descriptors - counts.total()
+    return ", ".join(f"{count:,} {noun}{'s' * (count > 1)}" for noun, count in counts.most_common() if count > 0)
+
+
+def _label(protocol: str) -> str:
+    return _PROTOCOL_LABELS.get(protocol, protocol)
+
+
+def _describe_peer(peer: sockets.SocketPeer, selection: Selection) -> str:
+    prefix = f"{peer.count:,} {_label(peer.protocol)}"
+    if peer.protocol == "unix":
+        return f"{prefix} ↔ {peer.peer}" + (f" at {peer.service}" if peer.service else "")
+    name = f" ({selection.host_by_address[peer.peer]})" if peer.peer in selection.host_by_address else ""
+    if peer.is_inbound:
+        return f"{prefix} :{peer.service} ← {peer.peer}{name}"
+    return f"{prefix} → {format_socket(peer.peer, peer.service)}{name}"
+
+
+def list_connections(listing: RowListing, selection: Selection) -> list[Row]:
+    rows = listing.rows
+    host_by_address = selection.host_by_address
+    if other := selection.other_host:
+        host_by_address = dict.fromkeys(other.list_addresses(rows), other.name) | dict(host_by_address)
+        rows = mark_one_sided(rows, other)
+    return selection.filter(name_peers(rows, host_by_address))
+
+
+def bind_connections_probe(probe: Probe[Any], selection: Selection) -> Probe[Any]:
+    bound_probe = pass_selection(probe, selection)
+    return (
+        with_parameters(bound_probe, show_details=1) if selection.match and selection.is_gate_current else bound_probe
+    )
 
 
 def list_queues(listing: queues.QueueListing, selection: Selection) -> list[Row]:
@@ -47,6 +100,7 @@ def list_queues(listing: queues.QueueListing, selection: Selection) -> list[Row]
             "fill": round_share(min(1.0, queue.waiting / max(1, queue.backlog))),
             "process": queue.process,
             "place": queue.place,
+            "protocol": queue.protocol,
         }
         for queue in listing.queues
         if selection.includes(queue.netns)
@@ -115,7 +169,14 @@ def _to_dotted(key: str) -> str:
 def list_real_servers(listing: ipvs.IpvsListing, selection: Selection) -> list[Row]:
     no_server: dict[str, Any] = {"real_server": "none", "weight": 0, "active": 0, "inactive": 0, "forward": ""}
     rows: list[Row] = [
-        {"service": service.service, "protocol": service.service.partition("/")[2], "place": service.place, **server}
+        {
+            "service": service.service,
+            "protocol": service.service.partition("/")[2],
+            "scheduler": service.scheduler,
+            "persistence": service.persistence,
+            "place": service.place,
+            **server,
+        }
         for service in sorted(listing.services, key=lambda service: (service.place, service.service))
         if selection.includes(service.netns)
         for server in [server.model_dump() for server in service.servers] or [no_server]

@@ -1,11 +1,12 @@
 """Defines a topic of `show`."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
 from bot.core.report.counts import Row
 from bot.core.show.compare import Identify
+from bot.core.show.connections import OtherHost
 from bot.core.show.fields import TEXT_FIELDS, Fields
 from bot.core.show.filter_terms import Term, parse_filter
 from bot.core.show.row_filter import find_literal, select_rows
@@ -23,6 +24,13 @@ class Selection:
     match: str = ""
     netns: str = ""
     fields: Fields = field(default_factory=lambda: TEXT_FIELDS)
+    host_by_address: Mapping[str, str] = field(default_factory=dict)
+    """The inventory's names for peers."""
+    shows_peers: bool = True
+    other_host: OtherHost | None = None
+    """For the connections of two hosts, if the other one was read completely."""
+    is_gate_current: bool = True
+    """False after a gate has refused a parameter that 0.4.0 did not have."""
 
     @property
     def terms(self) -> list[Term]:
@@ -45,7 +53,7 @@ class Fallback:
     list_variants: Callable[[Selection], Sequence[Probe[Any]]] = lambda _selection: ()
 
 
-def _pass_selection(probe: Probe[Any], selection: Selection) -> Probe[Any]:
+def pass_selection(probe: Probe[Any], selection: Selection) -> Probe[Any]:
     literal = find_literal(selection.match, selection.fields)
     return with_parameters(probe, show_netns=selection.netns, show_text=literal)
 
@@ -75,9 +83,11 @@ class Topic:
     is_ordered: bool = False
     """Whether the same rows in another order are a difference."""
     has_namespaces: bool = True
+    covers_all_namespaces: bool = False
+    """Otherwise, it covers the host's own namespace unless another is requested, and names those that it left out."""
     check_filter: Callable[[Selection], None] = lambda _selection: None
     """Raises RequestError."""
-    bind_probe: Callable[[Probe[Any], Selection], Probe[Any]] = _pass_selection
+    bind_probe: Callable[[Probe[Any], Selection], Probe[Any]] = pass_selection
     list_rows: Callable[[Any, Selection], list[Row]] = _filter_listing
     fallback: Fallback | None = None
 

@@ -61,6 +61,9 @@ CONNECTIONS: Fields = {
     "pid": number_field(_PID),
     "recv_q": number_field("recv_q"),
     "send_q": number_field("send_q"),
+    "direction": name_field("direction", is_default=False),
+    "netns": name_field("place"),
+    "retransmissions": number_field("retransmissions"),
 }
 _CONNTRACK_ENDS = ("source", "destination", "reply_source", "reply_destination")
 CONNTRACK: Fields = {
@@ -104,6 +107,7 @@ SOCKETS: Fields = {
     "process": name_field("process"),
     "pid": number_field(_PID, is_default=True),
     "where": name_field("place"),
+    "peer": text_field("peers", is_default=False),
     "close_wait": number_field("close_wait"),
 }
 QUEUES: Fields = {
@@ -112,6 +116,7 @@ QUEUES: Fields = {
     "process": name_field("process"),
     "pid": number_field(_PID),
     "where": name_field("place"),
+    "protocol": state_field("protocol", names="tcp unix"),
     "waiting": number_field("waiting"),
 }
 IPVS_TABLE: Fields = {
@@ -122,5 +127,6 @@ IPVS_TABLE: Fields = {
     "weight": number_field("weight"),
     "forward": name_field("forward"),
     "scheduler": name_field("scheduler"),
+    "persistence": number_field("persistence"),
     "where": name_field("place"),
 }

@@ -1,7 +1,9 @@
-# Reads the output of list_all_descriptors, a line "listeners" and the output of `ss -tne` in each namespace.
+# Reads the output of list_all_descriptors, a line "listeners" and the output of `ss -tne` and `ss -xn` in each
+# namespace.
 #
-# Prints "listens WAITING BACKLOG ADDRESS INODE PID" for each listener. The owner is the holder with the lowest pid,
-# usually the parent of the others. systemd keeps a copy of an activated socket, so pid 1 counts last.
+# Prints "listens WAITING BACKLOG ADDRESS INODE PID" for each listener, or "listens-unix". The owner is the holder with
+# the lowest pid, usually the parent of the others. systemd keeps a copy of an activated socket, so pid 1 counts
+# last.
 
 !in_listeners {
   if (length($0) < 32) next
@@ -14,7 +16,14 @@
   if (!(inode in owner) || owner[inode] == 1 || (pid > 1 && pid < owner[inode])) owner[inode] = pid
   next
 }
-$1 == "in" || $1 == "unread" { print }
+$1 == "in" || $1 == "unread" || $1 == "unix" { print }
+# The columns are type, waiting, backlog, name, inode, "*" and 0. A name may contain spaces.
+$1 ~ /^u_(str|seq)$/ && NF >= 7 {
+  inode = $(NF - 2)
+  name = $4
+  for (i = 5; i < NF - 2; i++) name = name "?" $i
+  print "listens-unix", $2, $3, name, inode, (inode in owner ? owner[inode] : 0)
+}
 $1 ~ /^[0-9]+$/ {
   # The first match is the real one, because the cgroup follows it.
   inode = match($0, / ino:[0-9]+/) ? substr($0, RSTART + 5, RLENGTH - 5) : 0

@@ -1,49 +1,140 @@
-"""Lists TCP and UDP sockets with their processes."""
+"""Lists the TCP and UDP sockets of every network namespace, with their processes."""
 
-from bot.core.report.counts import Row
-from bot.core.visit.probe import ParseError
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+
+from bot.core.durations import format_duration
+from bot.core.report.counts import MAX_LISTED_ROWS, Value
+from bot.core.text import format_count, sanitize_text
+from bot.core.visit.probe import JoinedFacts, ParseError, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
+from bot.probes._listings.namespaces import define_probe, split_namespaces
 from bot.probes._listings.processes import PROCESS_FUNCTIONS
-from bot.probes._listings.rows import Parts, define_row_probe
+from bot.probes._listings.rows import MAX_OUTPUT_BYTES, TRUNCATED_REASON, RowListing
 from bot.probes._shared.sockets import EXPECT_SS_HEADER
 from bot.probes._shared.text import require_tools
 
-_LISTENING_STATES = ("LISTEN", "UNCONN")
-_RANK_BY_STATE = {"LISTEN": -2, "UNCONN": -1, "ESTAB": 1, "TIME-WAIT": 2}
+_Socket = dict[str, Value]
+
+_ONE_NAMESPACE_HEADER = "= sockets\n"
+"""The probe of a 0.4.0 gate reads only one namespace, and begins with this line."""
+_SECTION_BY_STATE = {"LISTEN": "Listening", "UNCONN": "Listening", "BOUND-INACTIVE": "Bound, but not listening"}
+_RANK_BY_STATE = {"LISTEN": -2, "UNCONN": -1, "ESTAB": 1, "TIME-WAIT": 2, "BOUND-INACTIVE": 3}
 """The other states, such as SYN-SENT, rank 0, so that thousands of ordinary connections do not hide them."""
+_TIMER_NAMES = {"on": "retransmission", "persist": "zero window probe", "timewait": "TIME-WAIT"}
+_TIMER = re.compile(r"timer:\((\w+),([\w.]*),\d+\)")
 
 
-def _list_rows(parts: Parts) -> list[Row]:
-    rows = map(_describe_socket, parts.get("sockets", ()))
-    return sorted(rows, key=lambda row: (_RANK_BY_STATE.get(str(row["state"]), 0), not row["detail"]))
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RowListing:
+    """Raises ParseError."""
+    text, _, last_line = readings[-1].text.removesuffix("\n").rpartition("\n")
+    unseen = [] if last_line in ("end", "= end") else [TRUNCATED_REASON]
+    notes = []
+    if f"{text}\n".startswith(_ONE_NAMESPACE_HEADER):
+        lines = text.split("\n")[1:]
+        unseen += (sanitize_text(line.removeprefix("unread ")) for line in lines if line.startswith("unread "))
+        rows = _parse_sockets([line for line in lines if not line.startswith("unread ")], "")
+        notes.append("Its gate is outdated, so only one network namespace was read. For another, add netns=NAME.")
+    else:
+        if text.endswith("\nunnamed"):
+            unseen.append("the processes of other users are not named")
+        output = split_namespaces(text.removesuffix("\nunnamed"), other_facts)
+        rows = [row for netns, lines in output.lines.items() for row in _parse_sockets(lines, output.labels[netns])]
+        unseen += output.unseen
+    rows.sort(key=lambda row: (_RANK_BY_STATE.get(str(row["state"]), 0), not (row["recv_q"] or row["send_q"])))
+    return RowListing(rows=list(rows), notes=tuple(notes), unseen=unseen)
 
 
-def _describe_socket(line: str) -> Row:
+def _parse_sockets(lines: Sequence[str], place: str) -> list[_Socket]:
+    """The sockets of one namespace. A connection is inbound if a listener has its local port."""
+    rows: list[_Socket] = []
+    listeners = {line.split(" ")[4] for line in lines if line.startswith("tcp LISTEN ")}
+    ports = {address.rpartition(":")[2] for address in listeners}
+    for line in lines:
+        if not line.startswith("+ "):
+            rows.append(_describe_socket(line if line.isprintable() else sanitize_text(line, 400), place, ports))
+        elif rows:
+            _add_details(rows[-1], line)
+    return rows
+
+
+def _describe_socket(line: str, place: str, listening_ports: set[str]) -> _Socket:
     try:
         protocol, state, received, unsent, local, peer, process = line.split(" ", 6)
         recv_q, send_q = int(received), int(unsent)
     except ValueError:
         raise ParseError(f"expected a socket, got {line[:60]!r}") from None
-    is_listening = state in _LISTENING_STATES
-    text = f"{protocol} {local}" if is_listening else f"{protocol} {state} {local} → {peer}"
+    if state == "UNCONN" and protocol == "tcp":  # since Linux 6.8, a socket that has only called bind()
+        state = "BOUND-INACTIVE"
+    if state in _SECTION_BY_STATE:
+        direction, text = None, f"{protocol} {local}"
+    elif protocol == "tcp" and local.rpartition(":")[2] in listening_ports:
+        direction, text = "in", f"{protocol} {state} {local} ← {peer}"
+    else:
+        direction, text = "out", f"{protocol} {state} {local} → {peer}"
+    if process != "-":
+        text = f"{text} {process}"
     has_queue = recv_q or (send_q and state != "LISTEN")  # a listener's Send-Q is its backlog
     return {
         "kind": "socket",
-        "section": "Listening" if is_listening else "Connections",
-        "text": text if process == "-" else f"{text} {process}",
+        "section": _SECTION_BY_STATE.get(state, "Connections"),
+        "text": text if place in ("host", "") else f"{text} in {place}",
         "detail": f"Recv-Q {recv_q:,}, Send-Q {send_q:,}" if has_queue else "",
         "protocol": protocol,
         "state": state,
         "local": local,
         "peer": peer,
+        "direction": direction,
         "recv_q": recv_q,
         "send_q": send_q,
         "process": None if process == "-" else process,
+        "place": place,
     }
 
 
+def _add_details(row: _Socket, line: str) -> None:
+    """Add a line of `ss -o` or `ss -i`, which omits the values that are 0."""
+    if row["direction"] and row["protocol"] == "tcp":
+        details = _read_timer(row, line) if line.startswith("+ timer") else _read_statistics(row, line)
+        row["detail"] = ", ".join(filter(None, (str(row["detail"]), *details)))
+
+
+def _read_timer(row: _Socket, line: str) -> Iterator[str]:
+    if timer := _TIMER.search(line):
+        row["timer"] = _TIMER_NAMES.get(timer[1], timer[1])
+        yield f"{row['timer']} timer {timer[2] or 'expired'}"
+    elif row["state"] == "ESTAB":
+        row["timer"] = "none"
+        yield "no keepalive timer"
+
+
+def _read_statistics(row: _Socket, line: str) -> Iterator[str]:
+    values = dict(word.partition(":")[::2] for word in line.split()[1:])
+    if "rto" not in values and "rtt" not in values:  # SYN-RECV and TIME-WAIT have no full socket
+        return
+    with suppress(KeyError, ValueError):  # there is no RTT before the handshake
+        row["rtt_ms"] = float(values["rtt"].partition("/")[0])
+        yield f"RTT {row['rtt_ms']:g} ms"
+    row["retransmissions"] = retransmissions = int(values.get("retrans", "0").rpartition("/")[2] or 0)
+    yield format_count(retransmissions, "retransmission")
+    if row["state"] != "SYN-SENT":
+        row["idle_seconds"] = idle = min(float(values.get(name) or 0) for name in ("lastsnd", "lastrcv")) / 1000
+        yield f"idle {format_duration(idle)}"
+
+
 _SCRIPT = read_script(
-    __name__, "connections.sh", NAME_OWNERS=EXPECT_SS_HEADER + read_script(__name__, "name_owners.awk")
+    __name__,
+    "connections.sh",
+    NAME_OWNERS=EXPECT_SS_HEADER + read_script(__name__, "name_owners.awk"),
+    MAX_OUTPUT_LINES=MAX_LISTED_ROWS,
+    MAX_OUTPUT_BYTES=MAX_OUTPUT_BYTES,
 )
-PROBE = define_row_probe("connections", require_tools("ss") + UNPRIVILEGED + PROCESS_FUNCTIONS + _SCRIPT, _list_rows)
+PROBE = define_probe(
+    "all_connections",
+    "Which TCP and UDP sockets exist?",
+    require_tools("ss") + UNPRIVILEGED + PROCESS_FUNCTIONS + _SCRIPT,
+    parse,
+    RowListing,
+)

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from bot.core.report.counts import Row
+from bot.core.report.counts import KERNEL_DEFAULT, Row
 from bot.core.visit.scripts import read_script
 from bot.probes._listings.rows import Parts, define_row_probe
 from bot.probes._shared.text import FIND_IP
@@ -18,6 +18,11 @@ _LINK_COUNTERS = re.compile(
 _COUNTER_NAMES = tuple(f"{side}_{name}" for side in ("rx", "tx") for name in ("packets", "errors", "dropped"))
 _ROUTE_TYPES = "local|broadcast|multicast|anycast|blackhole|unreachable|prohibit|throw|nat"
 _DESTINATION = re.compile(rf"(?:(?:{_ROUTE_TYPES}) )?(\S*)")
+_AUTOMATIC_DESTINATIONS = ("fe80::/64", "ff00::/8", "::1")
+_DEFAULT_RULES = {
+    "IPv4": ["0: from all lookup local", "32766: from all lookup main", "32767: from all lookup default"],
+    "IPv6": ["0: from all lookup local", "32766: from all lookup main"],
+}
 
 
 def _find_value(keyword: str, line: str) -> str | None:
@@ -84,8 +89,15 @@ def _list_routes(parts: Parts) -> list[Row]:
         routes = (_describe_route(family, line) for line in parts.get(f"{family} routes", ()))
         rows += sorted(routes, key=lambda route: route["table"] != "main")
         section = f"{family} rules"
-        rows += ({"kind": "rule", "section": section, "text": line} for line in parts.get(section, ()))
-    return sorted(rows, key=lambda row: row.get("table") == "local")
+        rules = parts.get(section, ())
+        # Next to other rules, the default ones show the order of the lookups.
+        is_default = int(list(map(_simplify_rule, rules)) == _DEFAULT_RULES[family])
+        rows += ({"kind": "rule", "section": section, "text": line, KERNEL_DEFAULT: is_default} for line in rules)
+    return sorted(rows, key=lambda row: bool(row[KERNEL_DEFAULT]))
+
+
+def _simplify_rule(line: str) -> str:
+    return " ".join(line.split()).removesuffix(" proto kernel")
 
 
 def _describe_route(family: str, line: str) -> Row:
@@ -94,8 +106,15 @@ def _describe_route(family: str, line: str) -> Row:
     destination = _DESTINATION.findall(text)[0]
     if destination == "default":
         destination = "0.0.0.0/0" if family == "IPv4" else "::/0"
-    section = f"{family} table {table}"
-    return {"kind": "route", "section": section, "text": text, "table": table, "destination": destination}
+    is_automatic = destination in _AUTOMATIC_DESTINATIONS or (table == "local" and " proto kernel" in text)
+    return {
+        "kind": "route",
+        "section": f"{family} table {table}",
+        "text": text,
+        "table": table,
+        "destination": destination,
+        KERNEL_DEFAULT: int(is_automatic and " via " not in text),
+    }
 
 
 def _list_neighbors(parts: Parts) -> list[Row]:

@@ -1,5 +1,6 @@
 """Reads the IPVS table of every network namespace. Unlike a diagnosis, it opens no test connection."""
 
+import re
 from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
@@ -9,6 +10,7 @@ from bot.probes._listings.namespaces import Listing, define_probe, split_namespa
 from bot.probes.ipvs.tables import parse_real_server, parse_timeouts, parse_virtual_service
 
 TIMEOUT_NAMES = ("tcp", "tcpfin", "udp")
+_PERSISTENCE = re.compile(r"seconds (.*) persistent (\d{1,10})")
 
 
 class ListedServer(Facts):
@@ -37,6 +39,10 @@ class ListedService(Facts):
     """Its real servers."""
     netns: str = ""
     """Id of its network namespace; empty if unknown."""
+    scheduler: str = ""
+    """Its scheduler, such as "wrr"."""
+    persistence: int | None = 0
+    """Seconds for which a client keeps its real server; 0 without persistence, and null if the time is unknown."""
 
 
 class IpvsListing(Listing):
@@ -74,10 +80,23 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> IpvsListing:
 
 def _parse_services(rows: Sequence[str], place: str, netns: str) -> list[ListedService]:
     services: list[ListedService] = []
+    seconds_by_name = {
+        parse_virtual_service(match[1]).name: int(match[2]) for match in filter(None, map(_PERSISTENCE.match, rows))
+    }
     for row in rows:
+        if row.startswith("seconds "):
+            continue
         if not services or not row.startswith("  ->"):
+            service = parse_virtual_service(row)
             services.append(
-                ListedService(service=parse_virtual_service(row).name, place=place, servers=[], netns=netns)
+                ListedService(
+                    service=service.name,
+                    place=place,
+                    servers=[],
+                    netns=netns,
+                    scheduler=sanitize_text(service.scheduler, 20),
+                    persistence=seconds_by_name.get(service.name) if "persistent" in service.flags else 0,
+                )
             )
             continue
         server = parse_real_server(row)

@@ -1,7 +1,8 @@
-# Reads the output of list_all_descriptors, a line "sockets" and the output of `ss -tuane`.
+# Reads the output of list_all_descriptors, a line "sockets" and the output of `ss -tuane` in each namespace.
 #
 # Prints "PROTOCOL STATE RECV-Q SEND-Q LOCAL PEER NAME[PID]" for each socket. The owner is the holder with the lowest
 # pid, usually the parent of the others. systemd keeps a copy of an activated socket, so pid 1 counts last.
+# With has_details, lines that begin with "+" follow it: its timer, and its statistics.
 
 # Returns "NAME[PID]", with "?" for each line break in the name.
 function name_process(pid,   file, name, piece, pieces) {
@@ -13,6 +14,9 @@ function name_process(pid,   file, name, piece, pieces) {
   }
   return names[pid]
 }
+
+# Returns " NAME:VALUE" from a line of `ss -i`, or "".
+function pick(name) { return match($0, " " name ":[0-9./]+") ? substr($0, RSTART, RLENGTH) : "" }
 !in_sockets {
   if (length($0) < 32) next
   if (substr($0, 33, 8) != "socket:[") {
@@ -24,13 +28,21 @@ function name_process(pid,   file, name, piece, pieces) {
   if (!(inode in owner) || owner[inode] == 1 || (pid > 1 && pid < owner[inode])) owner[inode] = pid
   next
 }
-$1 == "=" || $1 == "unread" {
+$1 == "in" || $1 == "unread" {
   print
+  next
+}
+/^\t/ {
+  if (is_printed && $0 ~ / rt[ot]:/) print "+" pick("rto") pick("rtt") pick("retrans") pick("lastsnd") pick("lastrcv")
   next
 }
 $3 ~ /^[0-9]+$/ {
   # The first match is the real one, because the cgroup follows it.
   inode = match($0, / ino:[0-9]+/) ? substr($0, RSTART + 5, RLENGTH - 5) : 0
   row = $1 " " $2 " " $3 " " $4 " " $5 " " $6 " " (inode in owner ? name_process(owner[inode]) : "-")
-  if (wanted == "" || index(row, wanted)) print row
+  # The listeners show which connections are inbound.
+  is_printed = wanted == "" || $2 == "LISTEN" || index(row, wanted)
+  if (!is_printed) next
+  print row
+  if (has_details) print "+", ($7 ~ /^timer:/ ? $7 : "timer")
 }

@@ -27,6 +27,8 @@ class Listing(PartialFacts):
 
     read: float | None
     """The share that was read: of the network namespaces or, for sockets, of the processes. Null if unknown."""
+    notes: tuple[str, ...] = ()
+    """Facts about the topic as a whole."""
 
 
 L = TypeVar("L", bound=Listing)
@@ -68,7 +70,7 @@ def split_namespaces(text: str, other_facts: JoinedFacts) -> NamespaceOutput:
     labels = {netns: namespace.label for netns, namespace in known_namespaces.items()}
     errors: dict[str, str] = {}
     netns = ""
-    for line in text.splitlines():
+    for line in filter(None, text.split("\n")):  # a name may contain other line separators
         if header := _HEADER.fullmatch(line):
             netns, file = header.groups()
             lines.setdefault(netns, [])

@@ -11,9 +11,11 @@ find_members() {
 
 # Runs a command in each namespace of $members and of the mount table. Its output follows a line "in NAMESPACE FILE".
 # If it fails, a line "unread REASON" follows. Status 1 or 2 without a message is only a grep that found nothing.
+# If $only_netns is set, the other namespaces are skipped.
 # Arguments: the command.
 in_each_namespace() {
   printf '%s\n' "$members" | awk "$CHOOSE_NAMESPACES" - /proc/self/mountinfo | while read -r namespace file; do
+    [ "${only_netns:-$namespace}" = "$namespace" ] || continue
     echo "in $namespace $file"
     case $file in
       self) enter= ;;

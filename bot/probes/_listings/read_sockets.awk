@@ -1,4 +1,4 @@
-# Prints "INODE STATE" for each socket in the tables of the current namespace, with "-" for other protocols than TCP.
+# Prints "INODE STATE TYPE PEER" for each socket in the tables of the current namespace. Only TCP has a state.
 
 # Loads the number of sockets by table from sockstat or sockstat6.
 function read_sockstat(file) {
@@ -8,14 +8,40 @@ function read_sockstat(file) {
   }
 }
 
+# Returns "<PORT<ADDRESS" for an inbound connection, ">ADDRESS:PORT" for an outbound one, or "". All are hexadecimal.
+# The kernel lists the listeners first.
+function describe_peer(is_tcp,   port) {
+  port = substr($2, length($2) - 3)
+  if ($3 ~ /:0000$/) {
+    if (is_tcp) is_listening[port] = 1
+    return ""
+  }
+  return is_tcp && port in is_listening ? "<" port "<" substr($3, 1, length($3) - 5) : ">" $3
+}
+
 # Prints one table, unless it is known to be empty: the kernel would still walk the hash table of the whole machine.
-function print_table(name, inode_column,   file, is_tcp) {
+function print_table(name, inode_column,   file, is_tcp, has_peers, type) {
   if (name in in_use && in_use[name] == 0) return
   file = "/proc/net/" name
-  is_tcp = name ~ /^tcp/
+  type = name
+  sub(/6$/, "", type)
+  is_tcp = type == "tcp"
+  has_peers = is_tcp || type == "udp"
   while ((getline <file) > 0) {
-    if ($inode_column ~ /^[1-9][0-9]*$/) print $inode_column, (is_tcp ? $4 : "-")
+    if ($inode_column !~ /^[1-9][0-9]*$/) continue
+    print $inode_column, (is_tcp ? $4 : "-"), type, (has_peers ? describe_peer(is_tcp) : "")
+    if (type == "unix" && $6 == "03") has_unix_connections = 1
   }
+}
+
+# Prints "pair INODE PEER NAME" for each connected Unix socket. /proc does not have the peers.
+# A line break in a name could imitate a row, so such sockets are left out.
+function print_unix_pairs(   command) {
+  command = "ss -xn not src '*\n*' 2>/dev/null"
+  while ((command | getline) > 0) {
+    if ($1 ~ /^u_/ && NF >= 8 && $NF ~ /^[0-9]+$/) print "pair", $(NF - 2), $NF, $5
+  }
+  close(command)
 }
 
 BEGIN {
@@ -28,4 +54,5 @@ BEGIN {
   }
   print_table("packet", 9)
   print_table("unix", 7)
+  if (has_unix_connections) print_unix_pairs()
 }

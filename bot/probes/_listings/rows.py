@@ -1,7 +1,6 @@
 """Defines the probes that list one topic of one network namespace, as rows that keep the wording of the host's tool."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 
 from pydantic import SkipValidation
@@ -28,17 +27,12 @@ class RowListing(Listing):
     """Always null."""
     rows: SkipValidation[list[Row]]
     """Each has a `kind` (a noun), a `section`, a `text`, and optionally a `detail` with its counters."""
-    notes: tuple[str, ...] = ()
-    """Facts about the topic as a whole."""
 
 
 def define_row_probe(name: str, script: str, list_rows: Callable[[Parts], Iterable[Row]]) -> Probe[RowListing]:
     """`script` defines the function `print_topic`, which may also print the lines `unread REASON` and `note TEXT`."""
     script = f"{_FUNCTIONS}{script}\nprint_limited print_topic\n"
-    probe = define_probe(
-        f"all_{name}", f"What is the state of: {name}?", script, partial(_parse, list_rows), RowListing
-    )
-    return replace(probe, after=(), labels=())
+    return define_probe(f"all_{name}", f"What is the state of: {name}?", script, partial(_parse, list_rows), RowListing)
 
 
 def _parse(list_rows: Callable[[Parts], Iterable[Row]], readings: Sequence[Reading], _facts: JoinedFacts) -> RowListing:

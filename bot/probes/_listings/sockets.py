@@ -1,16 +1,34 @@
 """Counts the socket descriptors of every process."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from pydantic import Field
+
 from bot.core.change.traffic import SSH_SERVERS
-from bot.core.text import format_first_names
+from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.file_reads import READ_TCP_TABLE
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Reading
 from bot.core.visit.scripts import read_script
 from bot.probes._listings.namespaces import Listing, define_probe, split_namespaces
 from bot.probes._listings.processes import PROCESS_FUNCTIONS, Process, split_processes
-from bot.probes._shared.text import parse_number, parse_numbers
+from bot.probes._shared.text import decode_socket, parse_number, parse_numbers
+
+
+class SocketPeer(Facts):
+    """The sockets of a process that have the same peer."""
+
+    count: int
+    """Number of descriptors."""
+    protocol: str
+    """Either "tcp", "udp" or "unix"."""
+    peer: str
+    """An address, or the process at the other end of a Unix socket."""
+    service: str
+    """The server's port, or the name of a Unix socket; empty if it has none."""
+    is_inbound: bool = False
+    """Whether the peer is the client of a TCP connection."""
 
 
 class SocketHolder(Facts):
@@ -32,6 +50,10 @@ class SocketHolder(Facts):
     """Soft limit of open files; 0 when unknown or unlimited."""
     netns: str = ""
     """Id of its network namespace; empty if unknown."""
+    types: dict[str, int] = Field(default_factory=dict)
+    """Descriptors by type, such as "tcp", "unix" or "file"; empty if unknown. Some descriptors have no known type."""
+    peers: list[SocketPeer] = Field(default_factory=list)
+    """Its three most frequent peers."""
 
 
 class SocketListing(Listing):
@@ -51,6 +73,16 @@ class _Counts(NamedTuple):
     unlisted: int
 
 
+@dataclass(slots=True)
+class _Output:
+    """What count_sockets.awk printed, by pid."""
+
+    counts: dict[int, _Counts] = field(default_factory=dict)
+    types: dict[int, dict[str, int]] = field(default_factory=dict)
+    peers: dict[int, list[SocketPeer]] = field(default_factory=dict)
+    ancestors: set[int] = field(default_factory=set)
+
+
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketListing:
     """Raises ParseError."""
     text, processes, process_count = split_processes(readings[-1].text, other_facts)
@@ -58,15 +90,16 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketListin
     if not separator:
         raise ParseError(f"expected the socket counts, got {text[-60:]!r}")
     namespaces = split_namespaces(namespace_text, other_facts)
-    disconnected_text, *lines = rest.splitlines()
-    counts_by_pid, ancestors = _parse_counts(lines)
+    disconnected_text, *lines = rest.removesuffix("\n").split("\n")
+    output = _parse_output(lines, processes)
+    counts_by_pid = output.counts
     # A socket in no table may also be unbound, or of a family without one, so the kernel's count has to confirm it.
     unlisted_count = sum(counts.unlisted for counts in counts_by_pid.values())
     are_unlisted_tcp = not namespaces.unseen and unlisted_count <= parse_number(disconnected_text)
     holders = []
     for pid, counts in sorted(counts_by_pid.items()):
         process = processes.get(pid)
-        if process is None or _is_own_session(process, counts, ancestors):
+        if process is None or _is_own_session(process, counts, output.ancestors):
             continue
         holders.append(
             SocketHolder(
@@ -78,6 +111,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketListin
                 descriptors=counts.descriptors,
                 fd_limit=process.fd_limit,
                 netns=process.netns,
+                types=output.types.get(pid, {}),
+                peers=output.peers.get(pid, []),
             )
         )
     unread = [
@@ -92,18 +127,39 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketListin
     )
 
 
-def _parse_counts(lines: Sequence[str]) -> tuple[dict[int, _Counts], set[int]]:
-    counts_by_pid = {}
-    ancestors = set()
+def _parse_output(lines: Sequence[str], processes: Mapping[int, Process]) -> _Output:
+    output = _Output()
     for line in lines:
-        match line.split():
+        match line.split(" "):
             case ["holds", pid, *numbers] if len(numbers) == len(_Counts._fields):
-                counts_by_pid[parse_number(pid)] = _Counts(*parse_numbers(numbers))
+                output.counts[parse_number(pid)] = _Counts(*parse_numbers(numbers))
+            case ["type", pid, count, name]:
+                output.types.setdefault(parse_number(pid), {})[name] = parse_number(count)
+            case ["peer", pid, count, *words]:
+                peer = _parse_peer(parse_number(count), words, processes)
+                output.peers.setdefault(parse_number(pid), []).append(peer)
             case ["ancestor", pid]:
-                ancestors.add(parse_number(pid))
+                output.ancestors.add(parse_number(pid))
             case _:
                 raise ParseError(f"expected the counts of a process, got {line[:60]!r}")
-    return counts_by_pid, ancestors
+    return output
+
+
+def _parse_peer(count: int, words: Sequence[str], processes: Mapping[int, Process]) -> SocketPeer:
+    match words:
+        case ["unix", pid, name]:
+            # A connection that is still in the accept queue has no peer either.
+            owner = "closed or not accepted" if pid == "closed" else processes.get(parse_number(pid), "unknown process")
+            service = "" if name == "*" else sanitize_text(name, 110)
+            return SocketPeer(count=count, protocol="unix", peer=str(owner), service=service)
+        case [protocol, ends] if ends.startswith(("<", ">")):
+            is_inbound = ends.startswith("<")
+            port, _, address = ends[1:].partition("<")
+            address, number = decode_socket(f"{address}:{port}" if is_inbound else ends[1:])
+            return SocketPeer(
+                count=count, protocol=protocol, peer=str(address), service=str(number), is_inbound=is_inbound
+            )
+    raise ParseError(f"expected a peer, got {' '.join(words)[:60]!r}")
 
 
 def _is_own_session(process: Process, counts: _Counts, ancestors: Collection[int]) -> bool:

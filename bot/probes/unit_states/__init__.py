@@ -43,6 +43,8 @@ class UnitStatesFacts(PartialFacts):
 
     units: list[UnitState]
     """The units, sorted by name."""
+    unloaded: list[str] | None = None
+    """The names of the other installed units, which are therefore inactive; null if unknown."""
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnitStatesFacts:
@@ -51,14 +53,18 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnitStatesFa
     if reading.text.startswith("manager "):
         return _convert_pid_files(UNITS_PROBE.parse(readings, other_facts))
     units = []
-    for block in reading.text.strip().split("\n\n"):
+    names = set()
+    properties, has_files, files = reading.text.partition("\nUnitFiles=")
+    for block in properties.strip().split("\n\n"):
         values = dict(sanitize_text(line, 300).partition("=")[::2] for line in block.split("\n"))
         if not values.keys() >= {"Id", "ActiveState"}:
             raise ParseError(f"expected a unit's properties, got {block[:60]!r}")
+        names.update((values["Id"], *values.get("Names", "").replace("\\\\", "\\").replace('"', "").split()))
         # systemd also loads the names that other units merely refer to.
         if (values.get("LoadState"), values["ActiveState"]) != ("not-found", "inactive"):
             units.append(_build_unit(values, reading.uptime))
-    return UnitStatesFacts(units=sorted(units, key=lambda unit: unit.name))
+    unloaded = sorted(set(sanitize_text(files, len(files)).split()) - names) if has_files else None
+    return UnitStatesFacts(units=sorted(units, key=lambda unit: unit.name), unloaded=unloaded)
 
 
 def _build_unit(values: Mapping[str, str], uptime: float) -> UnitState:

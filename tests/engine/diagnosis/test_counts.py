@@ -202,6 +202,23 @@ def test_the_ipvs_table_covers_every_namespace_and_names_what_it_lacks() -> None
         assert len(count_from_facts(CountedThing.IPVS_TABLE, match, all_ipvs=listing).hosts[0].rows) == row_count
 
 
+def test_a_virtual_service_has_its_scheduler_and_its_persistence_in_seconds() -> None:
+    output = """\
+in 1 self
+TCP  0A000001:01BB wrr  persistent 77700 FFFFFFFF
+FWM  00000008 sh  persistent 30000 FFFFFFFF
+UDP  0A000001:0035 rr
+seconds TCP  10.0.0.1:443 wrr persistent 777
+timeouts Timeout (tcp tcpfin udp): 900 120 300
+"""
+    counts = count_from_facts(CountedThing.IPVS_TABLE, all_ipvs=ipvs.parse([Reading(output)], {}))
+    assert [row[0] for row in tabulate_counts(counts, 9)[1][::2]] == [
+        "10.0.0.1:443/tcp wrr, persistent 777 s",
+        "10.0.0.1:53/udp rr",
+        "mark 8 sh, persistent",
+    ]
+
+
 @pytest.mark.parametrize("thing", CountedThing)
 def test_missing_evidence_is_reported_as_unknown_rather_than_zero(thing: CountedThing) -> None:
     counts = count_from_facts(

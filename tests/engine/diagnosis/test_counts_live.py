@@ -33,8 +33,14 @@ async def assert_counts_agree(host: GeneratedHost) -> None:
     listed = Counter(pid for row in host.run_ss("-tuxa") for pid in list_holders(row))
     assert Counter({get_pid(row): row["sockets"] - row["detached"] for row in sockets.rows}) == listed
     assert sorted(
-        (str(row["waiting"]), str(row["limit"]), row["listener"], get_pid(row)) for row in queues.rows
+        (str(row["waiting"]), str(row["limit"]), row["listener"], get_pid(row))
+        for row in queues.rows
+        if row["protocol"] == "tcp"
     ) == sorted((*row.split()[:3], min(list_holders(row))) for row in host.run_ss("-t state listening"))
+    for option, noun in (("-t", "TCP socket"), ("-u", "UDP socket"), ("-x", "Unix socket")):
+        assert Counter(
+            {get_pid(row): int(count) for row in sockets.rows for count in re.findall(rf"(\d+) {noun}", row["types"])}
+        ) == Counter(pid for row in host.run_ss(f"{option} -a") for pid in list_holders(row))
 
 
 @pytest.mark.parametrize("tools", TOOLS)

@@ -10,10 +10,16 @@ from bot.core.assistant.answers import MAX_TOPIC_ROWS, answer_topic
 from bot.core.hosts.host import Host
 from bot.core.report.counts import CountsReport, HostCounts
 from bot.core.show.compare import compare_hosts
-from bot.core.show.describe import describe_difference, list_sections, summarize_topic
+from bot.core.show.describe import (
+    describe_difference,
+    list_overview,
+    list_sections,
+    list_summary_lines,
+    summarize_topic,
+)
 from bot.core.visit.probe import Reading, Unknown
 from bot.core.visit.snapshot import Snapshot
-from bot.engine.show.read import choose_namespace, count_host
+from bot.engine.show.read import Peers, choose_namespace, count_host
 from bot.engine.show.topics import TOPICS
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts
 from tests.support.action_cases import make_blank_facts
@@ -78,13 +84,82 @@ def test_nft_lines_are_shown_without_being_interpreted() -> None:
 
 def test_a_long_result_has_a_summary_and_a_file() -> None:
     lines = [f"tcp ESTAB 0 0 10.0.0.1:{port} 10.0.0.2:80 a[1]" for port in range(2_000)]
-    report = show("connections", "\n".join(["= sockets", *lines, "tcp SYN-SENT 0 1 10.0.0.1:9 10.0.0.3:80 -"]))
+    report = show("connections", "\n".join(["in 1 self", *lines, "tcp SYN-SENT 0 1 10.0.0.1:9 10.0.0.3:80 -"]))
     message, (file,) = build_topic_answer(report)
     assert "2,000 ESTAB, 1 SYN-SENT" in str(message.blocks)
     assert "10.0.0.3:80" in str(message.blocks)
     assert file.text.count(" → ") == 2_001
     assert answer_topic(report).left_out.startswith(f"{2_001 - MAX_TOPIC_ROWS} more rows")
-    assert not build_topic_answer(show("connections", f"= sockets\n{lines[0]}"))[1]
+    assert not build_topic_answer(show("connections", f"in 1 self\n{lines[0]}"))[1]
+
+
+def read_sockets(name: str, address: str, *lines: str) -> tuple[Host, Snapshot]:
+    probe = TOPICS["connections"].probe
+    listing = probe.parse([Reading("\n".join(["in 1 self", *lines, "end\n"]))], {})
+    snapshot = Snapshot(name, datetime(2030, 1, 1, tzinfo=UTC), 1.0, "", {probe.name: (listing,)})
+    return Host(name=name, address=address), snapshot
+
+
+def test_the_summary_of_connections_shows_the_client_that_holds_most() -> None:
+    clients = ["[::ffff:10.0.0.2]"] * 1_000 + [f"[::ffff:10.0.1.{last}]" for last in range(9)]
+    lines = [f"tcp ESTAB 0 0 [::ffff:10.0.0.1]:80 {peer}:{n} nginx[{n % 4}]" for n, peer in enumerate(clients)]
+    host = read_sockets("web-1", "10.0.0.1", *lines, "tcp LISTEN 0 511 *:80 *:* nginx[1]")
+    report = build_report("connections", [count_host("connections", *host, peers=Peers({"10.0.0.2": "lb-1"}))])
+    assert summarize_topic(report) == "web-1: 1,009 connections, 1 listener"
+    assert list_summary_lines(report) == [
+        "State: 1,009 ESTAB",
+        "Process: 1,009 nginx",
+        "Port: 1,009 inbound :80",
+        "Peer: 1,000 lb-1 (10.0.0.2), 1 10.0.1.0, 1 10.0.1.1, 1 10.0.1.2, 6 with 6 others",
+    ]
+    assert list_overview(report)["Connections"][0] == "1,000 x tcp ESTAB [::ffff:10.0.0.1]:80 ← lb-1 (10.0.0.2) nginx"
+    assert len(count_host("connections", *host, "not peer=lb-1", peers=Peers({"10.0.0.2": "lb-1"})).rows) == 10
+
+
+LISTENER = "tcp LISTEN 0 9 *:6379 *:* redis[1]"
+
+
+@pytest.mark.parametrize(
+    ("server_lines", "is_one_sided"),
+    [
+        ([LISTENER], True),
+        ([LISTENER, "tcp ESTAB 0 0 10.0.0.2:6379 10.0.0.1:4001 redis[1]"], True),
+        ([LISTENER, "tcp FIN-WAIT-2 0 0 [::ffff:10.0.0.2]:6379 [::ffff:10.0.0.1]:4000 -"], False),
+        (["tcp ESTAB 0 0 10.0.0.2:6379 10.0.0.1:4000 redis[1]"], False),
+        ([LISTENER, "tcp ESTAB 0 0 10.0.0.2:6379 10.9.9.9:4000 redis[1]"], False),
+        (["in 2 /proc/9/ns/net", LISTENER, "tcp ESTAB 0 0 172.17.0.2:6379 10.0.0.1:4000 redis[1]"], False),
+        ([LISTENER, "in 2 /proc/9/ns/net", "unread nsenter failed"], False),
+    ],
+    ids=["gone", "another port", "closing", "no listener", "SNAT", "DNAT", "unread"],
+)
+def test_a_connection_that_the_other_host_lacks_is_marked(server_lines: list[str], is_one_sided: bool) -> None:
+    client = read_sockets("web-1", "10.0.0.1", "tcp ESTAB 0 0 10.0.0.1:4000 10.0.0.2:6379 shop[7]")
+    peers = Peers(other=read_sockets("db-1", "10.0.0.2", *server_lines))
+    (row,) = count_host("connections", *client, "established", peers=peers).rows
+    assert row.get("missing_on") == ("db-1" if is_one_sided else None)
+
+
+def test_a_socket_that_is_only_bound_is_not_listening() -> None:
+    report = show("connections", "in 1 self\ntcp UNCONN 0 0 0.0.0.0:8080 0.0.0.0:* -\nudp UNCONN 0 0 *:53 *:* -")
+    assert list_sections(report) == {"Listening": ["udp *:53"], "Bound, but not listening": ["tcp 0.0.0.0:8080"]}
+    assert len(TOPICS["connections"].select("listening").filter(report.hosts[0].rows)) == 1
+
+
+def test_the_connections_of_an_older_gate_are_marked_as_one_namespace() -> None:
+    (host,) = show("connections", "= sockets\ntcp ESTAB 0 0 10.0.0.1:9 10.0.0.2:80 a[1]").hosts
+    assert (len(host.rows), "only one network namespace" in host.notes[0]) == (1, True)
+
+
+def test_a_stopped_unit_is_found_but_not_the_alias_of_a_running_one() -> None:
+    text = "Id=ssh.service\nActiveState=active\nUnitFileState=enabled\nNames=ssh.service sshd.service\n"
+    units = TOPICS["services"].probe.parse(
+        [Reading(f"{text}\nUnitFiles=nginx.service ssh.service sshd.service \n")], {}
+    )
+    host = read_host("services", "web-1", {"unit_states": (units,), "container_states": Unknown("no engine")})
+    assert [(row["name"], row["state"]) for row in host.rows] == [
+        ("ssh.service", "active"),
+        ("nginx.service", "inactive"),
+    ]
 
 
 def test_host_text_stays_text_and_has_no_credentials() -> None:

@@ -2,6 +2,7 @@
 
 import json
 import re
+import sys
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -10,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from benchmarks._services import format_iptables_services, format_nft_services
-from bot.core.report.counts import COLUMNS, MAX_LISTED_ROWS, Row
+from bot.core.report.counts import COLUMNS, KERNEL_DEFAULT, MAX_LISTED_ROWS, Row
 from bot.engine.show.topics import TOPICS
 from bot.probes._listings.rows import TRUNCATED_REASON
 from tests.engine.diagnosis.counted_host import TOOLS, GeneratedHost, generate_host, get_pid, list_holders
@@ -151,11 +152,82 @@ async def test_firewall_agrees_with_every_backend(host: GeneratedHost) -> None:
 async def test_connections_agree_with_ss(host: GeneratedHost) -> None:
     lines = re.findall(r"(?ms)^\w.*?(?=^\w|\Z)", host.execute("ss", "-Htuanp").decode())
     fields = ("protocol", "state", "recv_q", "send_q", "local", "peer")
-    rows = [row for row in await show(host, "connections") if row["process"]]  # the others expire
+    rows = [row for row in await show(host, "connections", netns="host") if row["process"]]  # the others expire
     assert Counter((*(str(row[field]) for field in fields), get_pid(row)) for row in rows) == Counter(
         (*line.split()[:6], min(list_holders(line))) for line in lines if list_holders(line)
     )
     assert rows[0] in await show(host, "connections", rows[0]["local"])
+
+
+async def test_connections_cover_every_namespace(host: GeneratedHost) -> None:
+    rows = await show(host, "connections", "listen tcp")
+    assert pick(rows, "local") == Counter((line.split()[2],) for line in host.run_ss("-t state listening"))
+    assert len(pick(rows, "place")) > 2
+
+
+async def test_a_topic_of_one_namespace_names_the_others(host: GeneratedHost) -> None:
+    (note,) = (await host.count("routes")).notes
+    assert ("empty" in note, "netns=NAME" in note) == (True, True)
+    assert (await host.count("routes", netns="empty")).notes == ()
+
+
+async def test_only_the_routes_that_ip_route_lists_come_before_the_defaults(bare_host: GeneratedHost) -> None:
+    bare_host.execute("sh", "-ec", "ip route add 10.3.0.0/16 dev lo; ip route add local 10.4.0.0/24 dev lo")
+    rows = await show(bare_host, "routes")
+    assert [row["destination"] for row in rows if not row[KERNEL_DEFAULT]] == ["10.3.0.0/16", "10.4.0.0/24"]
+    assert [row[KERNEL_DEFAULT] for row in rows[:3]] == [0, 0, 1]
+    bare_host.execute("ip", "rule", "del", "priority", "32767")
+    assert [row["section"] for row in await show(bare_host, "routes") if not row[KERNEL_DEFAULT]].count(
+        "IPv4 rules"
+    ) == 2
+
+
+async def test_a_link_without_carrier_is_down(bare_host: GeneratedHost) -> None:
+    bare_host.execute("sh", "-ec", "ip link add eth1 type veth peer name far netns empty; ip link set eth1 up")
+    assert "eth1" in [row["interface"] for row in await show(bare_host, "interfaces", "down")]
+    assert "eth1" not in [row["interface"] for row in await show(bare_host, "interfaces", "up")]
+
+
+OPEN_SOCKETS = """
+import os, socket, time
+server = socket.create_server(("127.0.0.9", 7001))
+clients = [socket.create_connection(("127.0.0.9", 7001)) for _ in range(30)]
+clients[0].setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+for path, count in (("/run/php fpm.sock", 9), ("/run/a\\nu_str 7 7 forged 1 * 0\\n", 0)):
+    clients.append(socket.socket(socket.AF_UNIX))
+    clients[-1].bind(path)
+    clients[-1].listen(8)
+    for _ in range(count):
+        clients.append(socket.socket(socket.AF_UNIX))
+        clients[-1].connect(path)
+clients += [end for _ in range(20) for end in socket.socketpair()]
+if pid := os.fork():
+    print(pid)
+else:
+    os.closerange(0, 3)
+    time.sleep(600)
+"""
+
+
+@pytest.mark.parametrize("tools", TOOLS)
+async def test_the_details_of_sockets_are_those_that_a_process_opened(tools: str) -> None:
+    with generate_host(202, containers=0, tools=TOOLS[tools]) as host:
+        pid = int(host.execute(sys.executable, "-c", OPEN_SOCKETS))
+        (queue,) = await show(host, "queues", f"unix pid={pid}")
+        assert (queue["listener"], queue["waiting"], queue["limit"]) == ("/run/php?fpm.sock", 9, 8)
+        assert await show(host, "queues", "forged") == []
+        (holder,) = await show(host, "sockets", f"pid={pid}")
+        assert holder["types"].startswith("51 Unix sockets, 31 TCP sockets")
+        assert holder["peers"] == (
+            f"40 Unix ↔ {holder['process']}, 30 TCP → 127.0.0.9:7001, 9 Unix ↔ closed or not accepted"
+        )
+        rows = await show(host, "connections", "peer=127.0.0.9:7001")
+        assert pick(rows, "direction", "timer", "retransmissions") == {
+            ("out", "none", 0): 29,
+            ("out", "keepalive", 0): 1,
+        }
+        assert all(row["rtt_ms"] > 0 and row["idle_seconds"] >= 0 for row in rows)
+        assert pick(await show(host, "connections", "local=7001 not listen"), "direction") == {("in",): 30}
 
 
 async def test_conntrack_agrees_with_the_tool(host: GeneratedHost) -> None:
@@ -231,7 +303,7 @@ async def test_too_many_routes_are_reported_as_truncated(bare_host: GeneratedHos
 )
 async def test_a_tool_that_fails_is_reported(bare_host: GeneratedHost, topic: str, tool: str) -> None:
     bare_host.execute("sh", "-ec", f"nft add table inet used; mount --bind /bin/false $(command -v {tool})")
-    assert (await bare_host.count(topic)).unread[0].startswith("could not read")
+    assert (await bare_host.count(topic)).unread[0].startswith(("could not read", "ss: unrecognized output"))
 
 
 async def test_without_root_only_the_privileged_topics_are_incomplete(bare_host: GeneratedHost) -> None:
@@ -249,3 +321,10 @@ async def test_an_older_gate_is_named_as_the_reason(bare_host: GeneratedHost, tm
     for result in results:
         (reason,) = result.unread
         assert "its gate is too old" in reason
+
+
+async def test_a_gate_without_the_parameter_for_details_still_filters(bare_host: GeneratedHost, tmp_path: Path) -> None:
+    host = replace(bare_host, gate=GateHost(tmp_path))
+    table = tmp_path / "current/table"
+    table.write_text(re.sub(r"parameter\tshow_details.*\n", "", table.read_text()))
+    assert await show(host, "connections", "listen")

@@ -203,7 +203,8 @@ class DiagnosisCommands:
             if command.word is CommandWord.SHOW:
                 return await self._operations.count(command.rest, request, active_run.on_progress)
             if command.word.value in map(str, CountedThing):
-                request = replace(request, params={MATCH_PARAM: command.rest})
+                hide_peers = command.word is CommandWord.SOCKETS and not await self._is_member(origin)
+                request = replace(request, params={MATCH_PARAM: command.rest}, hide_peers=hide_peers)
                 return await self._operations.count(CountedThing(command.word.value), request, active_run.on_progress)
             if command.is_watch:
                 request = replace(request, watch_seconds=parse_watch(command.rest))

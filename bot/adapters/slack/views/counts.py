@@ -6,7 +6,7 @@ key or address becomes a list.
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
 from bot.adapters.slack.views.blocks import (
@@ -28,12 +28,15 @@ from bot.core.report.counts import (
     CountedThing,
     CountsReport,
     Row,
+    describe_scheduling,
     format_cell,
     list_gaps,
     list_rows,
     list_timeouts,
     summarize_counts,
 )
+from bot.core.show.describe import list_topic_notes
+from bot.core.show.summary import summarize_rows
 
 MAX_ROWS = 10
 MAX_LISTED_ROWS = 45
@@ -54,7 +57,8 @@ def counts_message(report: CountsReport) -> Message:
     summary = summarize_counts(report)
     max_rows = count_shown_rows(report)
     timeout_lines = map(text_line, limit_lines(list(list_timeouts(report))))
-    blocks: list[Block] = [rich_text_block(bold_line(summary), *timeout_lines)]
+    details = render_summary(summarize_rows(report).items())
+    blocks: list[Block] = [rich_text_block(bold_line(summary), *details, *timeout_lines)]
     if rows := list_rows(report)[:max_rows]:
         show_host = len(report.hosts) > 1
         if report.thing is CountedThing.IPVS_TABLE:
@@ -62,12 +66,16 @@ def counts_message(report: CountsReport) -> Message:
         else:
             blocks.append(_fit_to_phone(list(_TABULATORS[CountedThing(report.thing)](rows, show_host))))
     row_count = sum(len(host.rows) for host in report.hosts)
-    notes = list(limit_lines(list(list_gaps(report, row_count))))
+    notes = list(limit_lines([*list_gaps(report, row_count), *list_topic_notes(report)]))
     if row_count > max_rows:
         notes.append(f"Showing {max_rows} of {row_count:,}. The full list is in the thread.")
     if notes:
         blocks.append(context_block(*notes))
     return Message(notification_text(f"{summary}."), tuple(blocks))
+
+
+def render_summary(summary: Iterable[tuple[str, str]]) -> list[Element]:
+    return [text_line(text_run(f"{label}: ", italic=True), counts) for label, counts in summary]
 
 
 def _fit_to_phone(table: Sequence[_Cells]) -> Block:
@@ -133,8 +141,10 @@ def _tabulate_sysctls(rows: Sequence[Row], show_host: bool) -> Iterator[_Cells]:
 
 def _list_real_servers(rows: Sequence[Row], show_host: bool) -> Iterator[Element]:
     """A list under each service, because an address and three numbers never fit side by side."""
-    for service, servers in groupby(rows, lambda row: _locate(str(row["service"]), row, show_host)):
-        yield bold_line(service)
+    for service, group in groupby(rows, lambda row: _locate(str(row["service"]), row, show_host)):
+        servers = list(group)
+        scheduling = describe_scheduling(servers[0])
+        yield text_line(text_run(service, bold=True), f" {scheduling}") if scheduling else bold_line(service)
         yield bullet_list(map(_describe_real_server, servers))
 
 

@@ -16,10 +16,11 @@ from bot.adapters.slack.views.blocks import (
     text_line,
     text_run,
 )
-from bot.adapters.slack.views.counts import MAX_GAPS, count_shown_rows, counts_message, limit_lines
+from bot.adapters.slack.views.counts import MAX_GAPS, count_shown_rows, counts_message, limit_lines, render_summary
 from bot.core.report.counts import CountsReport, Difference
 from bot.core.show import describe
 from bot.core.show.describe import Sections
+from bot.core.show.summary import summarize_rows
 from bot.core.text import sanitize_text
 
 MAX_SECTIONS = 4
@@ -28,6 +29,7 @@ MAX_LINE_LENGTH = 240
 MAX_SCREEN_LINES = 20
 PHONE_COLUMNS = 36
 """Characters in a line of a code block, on a screen 390 pixels wide."""
+PHONE_TEXT_COLUMNS = 44
 
 
 def build_topic_answer(report: CountsReport) -> tuple[Message, Sequence[File]]:
@@ -59,13 +61,14 @@ def _build_message(report: CountsReport, sections: Sections) -> tuple[Message, b
         more = f"the other {hidden_count:,}, and " if hidden_count else ""
         file_note = f"The file in the thread has {more}the full list for each host."
     else:
-        preview = _fit_to_screen(sections)
+        summary_lines = list(summarize_rows(report).items())
+        parts += render_summary(summary_lines)
+        used_lines = sum(1 + len(f"{label}: {counts}") // PHONE_TEXT_COLUMNS for label, counts in summary_lines)
+        overview = describe.list_overview(report) if describe.is_grouped(report) else sections
+        without_defaults = {name: lines for name, lines in overview.items() if name != describe.DEFAULTS_HEADING}
+        preview = _fit_to_screen(without_defaults or overview, MAX_SCREEN_LINES - used_lines)
         if preview != sections or len(notes) > MAX_GAPS:
-            parts += map(text_line, filter(None, [describe.summarize_states(report)]))
-            shown_count, total = (sum(map(len, item.values())) for item in (preview, sections))
-            file_note = f"Showing {shown_count} of {total:,}. The full list is in the thread."
-            if not report.match:
-                file_note += " To filter, add an address, port or name."
+            file_note = _describe_file(report, preview, sections)
     for heading, lines in preview.items():
         if heading:
             parts.append(text_line(text_run(heading, italic=True, max_length=MAX_LINE_LENGTH)))
@@ -77,16 +80,24 @@ def _build_message(report: CountsReport, sections: Sections) -> tuple[Message, b
     return Message(notification_text(f"{summary}."), tuple(blocks)), not file_note
 
 
+def _describe_file(report: CountsReport, preview: Sections, sections: Sections) -> str:
+    if describe.is_grouped(report):
+        return f"The full list is in the thread. {describe.FILTER_ADVICE}"
+    shown_count, total = (sum(map(len, item.values())) for item in (preview, sections))
+    advice = "" if report.match else " To filter, add an address, port or name."
+    return f"Showing {shown_count} of {total:,}. The full list is in the thread.{advice}"
+
+
 def _render_difference(difference: Difference) -> Element:
     section = [text_run(f"{difference.section}: ", italic=True)] if difference.section else []
     key = text_run(difference.key, code=True, max_length=MAX_LINE_LENGTH)
     return text_line(*section, key, f" is {describe.describe_groups(difference.groups)}")
 
 
-def _fit_to_screen(sections: Sections) -> Sections:
+def _fit_to_screen(sections: Sections, screen_lines: int = MAX_SCREEN_LINES) -> Sections:
     """The first lines of the first sections. They take turns, so that a long one does not displace the others."""
     preview: dict[str, list[str]] = {heading: [] for heading in islice(sections, MAX_SECTIONS)}
-    free_lines = MAX_SCREEN_LINES - len(preview)
+    free_lines = screen_lines - len(preview)
     for index in range(MAX_SCREEN_LINES):
         for heading, lines in preview.items():
             if index < len(sections[heading]) and (free_lines > 0 or not lines):
