@@ -126,6 +126,7 @@ def test_every_probe_parameter_and_its_source_module_are_covered_by_tests() -> N
         "flow_counters",
         "flow_proxy",
         "flow_request",
+        "tables",
         "ipvs_servers",
         "sysctl_keys",
         "sysctl_net",
