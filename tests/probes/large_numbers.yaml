@@ -338,10 +338,10 @@
 - program: function read_sockstat
   input: ""
   proc_net: {sockstat: "TCP: inuse 1 orphan 0 tw 0 alloc <N>", tcp: "0: a:0050 b:0000 0A c d e 0 0 <N>"}
-  output: "tcp 1 <N>\n<N> 0A tcp"
+  output: "tcp 1 <N>\n<N> 0A,tcp,"
 - program: in_tables
   env: {VISIT: 1}
-  input: "/proc/7/fd                      socket:[<N>]\ntables                          \ntcp 1 1\n<N> 08 tcp >a:1\n<N+1> 0A tcp"
+  input: "/proc/7/fd                      socket:[<N>]\ntables                          \ntcp 1 1\n<N> 08,tcp,>a:1\n<N+1> 0A,tcp,"
   output: "disconnected 0\nholds 7 1 1 1 0 0\ntype 7 1 tcp\npeer 7 1 tcp >a:1"
 - {program: '$1 == "holds" { print $2 }', input: "holds 7 <N>\n<N> -", output: "7\n<N>"}
 

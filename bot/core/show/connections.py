@@ -1,9 +1,10 @@
 """Names the peers of connections, counts and groups them, and finds those that only one of two hosts has."""
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
+from operator import itemgetter
 
 from bot.core.report.counts import Row
 
@@ -102,10 +103,24 @@ DIMENSIONS: Mapping[str, Callable[[Row], str]] = {
 }
 
 
+def bucket_connections(rows: Iterable[Row]) -> list[list[Row]]:
+    """Collect the rows that agree in every dimension, so that the slower code sees only one of each."""
+    buckets: defaultdict[object, list[Row]] = defaultdict(list)
+    get_common = itemgetter("section", "state", "protocol", "place", "process")
+    for row in rows:
+        direction = row["direction"]
+        if direction == "out":
+            buckets[get_common(row), row["peer"]].append(row)
+        else:
+            buckets[get_common(row), row["local"], str(row["peer"]).rpartition(":")[0]].append(row)
+    return list(buckets.values())
+
+
 def group_connections(rows: Iterable[Row]) -> Iterator[Row]:
     """One row for the connections that differ only in the client's port. The largest group of each state is first."""
     groups: dict[tuple[object, ...], list[Row]] = {}
-    for row in rows:
+    for bucket in bucket_connections(rows):
+        row = bucket[0]
         if row["direction"] is None:
             ends: tuple[object, ...] = (row["local"],)
         elif row["direction"] == "in":
@@ -113,7 +128,7 @@ def group_connections(rows: Iterable[Row]) -> Iterator[Row]:
         else:
             ends = (row["peer"],)
         key = (row["section"], row["state"], row["protocol"], row["place"], _name_process(row), *ends)
-        groups.setdefault(key, []).append(row)
+        groups.setdefault(key, []).extend(bucket)
     ranks = {key: rank for rank, key in enumerate(dict.fromkeys(key[:2] for key in groups))}
     for key in sorted(groups, key=lambda key: (ranks[key[:2]], -len(groups[key]))):
         group = groups[key]
@@ -129,7 +144,7 @@ def _describe_group(group: Sequence[Row]) -> Row:
     else:
         name = f" ({first['peer_name']})" if "peer_name" in first else ""
         ends = f"{first['state']} → {first['peer']}{name}"
-    processes = Counter(row["process"] for row in group)
+    processes = set(map(itemgetter("process"), group))
     process = first["process"] if len(processes) == 1 else _name_process(first)
     place = "" if first["place"] in ("host", "") else f"in {first['place']}"
     queues = {

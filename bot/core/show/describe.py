@@ -2,10 +2,11 @@
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from operator import itemgetter
 
 from bot.core.report import counts
 from bot.core.report.counts import KERNEL_DEFAULT, MAX_LISTED_ROWS, Comparison, CountsReport, Difference, HostGroup, Row
-from bot.core.show.connections import ONE_SIDED, ONE_SIDED_HEADING, group_connections
+from bot.core.show.connections import ONE_SIDED_HEADING, group_connections
 from bot.core.show.summary import summarize_rows
 from bot.core.text import format_count, sanitize_text
 
@@ -40,14 +41,15 @@ def _count_kinds(report: CountsReport) -> Mapping[str, int]:
     rows = [row for host in report.hosts for row in host.rows]
     if report.thing != "connections":
         return Counter("kernel default" if row.get(KERNEL_DEFAULT) else str(row.get("kind")) for row in rows)
-    one_sided_count = sum(ONE_SIDED in row for row in rows)
+    sections = Counter(map(itemgetter("section"), rows))
+    one_sided_count = sum(count for name, count in sections.items() if str(name).startswith(ONE_SIDED_HEADING))
     # A connection between two of the hosts has a socket on each.
     noun = "connection" if len(report.hosts) == 1 else "connected socket"
     kinds = {
         "one-sided connection": one_sided_count,
-        f"other {noun}" if one_sided_count else noun: sum(bool(row["direction"]) for row in rows) - one_sided_count,
-        "listener": sum(row["section"] == "Listening" for row in rows),
-        "bound socket": sum(row["state"] == "BOUND-INACTIVE" for row in rows),
+        f"other {noun}" if one_sided_count else noun: sections["Connections"],
+        "listener": sections["Listening"],
+        "bound socket": sections["Bound, but not listening"],
     }
     return {kind: count for kind, count in kinds.items() if count}
 

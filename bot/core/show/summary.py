@@ -1,7 +1,9 @@
 """Builds the counts with which an answer of `show` begins."""
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
+from operator import itemgetter
+from typing import Any
 
 from bot.core.report.counts import CountedThing, CountsReport, Row, list_rows
 from bot.core.show import connections
@@ -15,10 +17,10 @@ NEAR_FD_LIMIT = 0.8
 Summary = Mapping[str, str]
 """Counts by their label, such as {"State": "1,200 ESTAB, 3 SYN-SENT"}."""
 
-_CONNTRACK_DIMENSIONS: Mapping[str, Callable[[Row], str]] = {
-    "State": lambda row: str(row["state"]),
+_CONNTRACK_DIMENSIONS: Mapping[str, Callable[[Row], Any]] = {
+    "State": itemgetter("state"),
     "Source": lambda row: str(row["source"]).rpartition(":")[0] or str(row["source"]),
-    "Destination": lambda row: str(row["destination"]),
+    "Destination": itemgetter("destination"),
 }
 
 
@@ -27,29 +29,33 @@ def summarize_rows(report: CountsReport) -> Summary:
         return dict(_describe_descriptors(report))
     if report.is_table or report.comparison:
         return {}
+    if report.thing == "connections":
+        return _count_connections(report)
     rows = [row for host in report.hosts for row in host.rows if row.get("state")]
     if len(rows) < MIN_SUMMARIZED_ROWS:
         return {}
-    if report.thing == "connections":
-        return _count_connections(report, [row for row in rows if row["direction"]])
-    if report.thing == "conntrack":
-        return {label: _format_counts(map(read, rows)) for label, read in _CONNTRACK_DIMENSIONS.items()}
-    return {"State": _format_counts(str(row["state"]) for row in rows)}
+    dimensions = _CONNTRACK_DIMENSIONS if report.thing == "conntrack" else {"State": itemgetter("state")}
+    return {label: _format_counts(Counter(map(read, rows))) for label, read in dimensions.items()}
 
 
-def _count_connections(report: CountsReport, rows: Sequence[Row]) -> Summary:
-    if len(rows) < MIN_SUMMARIZED_ROWS:
+def _count_connections(report: CountsReport) -> Summary:
+    counts: dict[str, Counter[str]] = {label: Counter() for label in (*connections.DIMENSIONS, "Host")}
+    for host in report.hosts:
+        for bucket in connections.bucket_connections(row for row in host.rows if row["direction"]):
+            counts["Host"][host.host] += len(bucket)
+            for label, read in connections.DIMENSIONS.items():
+                counts[label][read(bucket[0])] += len(bucket)
+    if counts["Host"].total() < MIN_SUMMARIZED_ROWS:
         return {}
-    summary = {label: _format_counts(map(read, rows)) for label, read in connections.DIMENSIONS.items()}
-    if report.netns or all(row["place"] in ("host", "") for row in rows):
-        del summary["Namespace"]
-    if len(report.hosts) > 1:
-        summary["Host"] = _format_counts(host.host for host in report.hosts for row in host.rows if row["direction"])
-    return summary
+    if report.netns or counts["Namespace"].keys() <= {"host", ""}:
+        del counts["Namespace"]
+    if len(report.hosts) == 1:
+        del counts["Host"]
+    return {label: _format_counts(counter) for label, counter in counts.items()}
 
 
-def _format_counts(values: Iterable[str]) -> str:
-    counts = Counter(values).most_common()
+def _format_counts(counter: Counter[str]) -> str:
+    counts = counter.most_common()
     shown_count = len(counts) if len(counts) == MAX_VALUES + 1 else MAX_VALUES
     phrases = [f"{count:,} {value}" for value, count in counts[:shown_count]]
     if others := counts[shown_count:]:

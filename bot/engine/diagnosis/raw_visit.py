@@ -76,11 +76,12 @@ def _list_missing_probes(raw_visit: RawVisit) -> list[Probe[Any]]:
     probes, nonce, _, output = raw_visit
     if isinstance(output, HostFailure) or MISSING_PROBE_REASON.encode() not in output.stdout:
         return []
+    from bot.engine.show.topics import TOPIC_PROBES  # noqa: PLC0415 - not needed to start the visits
     from bot.probes._listings.sysctls import SELECTED_NAMESPACES  # noqa: PLC0415 - not needed to start the visits
 
     readings = split_sections(output.stdout, probes, nonce=nonce).readings
     # A plugin's probe, or a variant that reads more than the ordinary one, has the same name but another meaning.
-    ordinary_probes = (*catalog().values(), SELECTED_NAMESPACES)
+    ordinary_probes = (*catalog().values(), *TOPIC_PROBES, SELECTED_NAMESPACES)
     ordinary_files = {probe_file_name(probe) for probe in ordinary_probes if not probe.package}
     return [
         probe

@@ -13,29 +13,74 @@ function print_ancestors(   pid, file, line, stat, field) {
   }
 }
 
-# Returns the type of a socket and its peer, or "" if that is unknown. For a Unix socket, the peer is a pid and a name.
-function describe_peer(socket,   other, name) {
-  if (type[socket] != "unix") return peer[socket] == "" ? "" : type[socket] " " peer[socket]
-  if (!(socket in unix_peer)) return ""
-  other = unix_peer[socket]
-  name = unix_name[socket] == "*" && other in unix_name ? unix_name[other] : unix_name[socket]
-  return "unix " (other in first_holder ? substr(first_holder[other], 7) + 0 : (other == 0 ? "closed" : 0)) " " name
+# Moves the key with the largest count of each process from `counts` to `best`. A key begins with the directory.
+function take_largest(counts, best, best_count,   key, directory) {
+  split("", best)
+  for (key in counts) {
+    directory = substr(key, 1, index(key, SUBSEP) - 1)
+    if (!(directory in best) || counts[key] > counts[best[directory]]) best[directory] = key
+  }
+  for (directory in best) {
+    best_count[directory] = counts[best[directory]]
+    delete counts[best[directory]]
+  }
 }
 
-# Prints "peer PID COUNT TYPE PEER" for the most frequent peers of each process.
-function print_top_peers(   round, key, part, best, directory) {
+# Prints "peer PID COUNT TYPE PEER" for the three most frequent peers of each process.
+function print_top_peers(   round, best, best_count, directory) {
   for (round = 0; round < 3; round++) {
-    split("", best)
-    for (key in by_peer) {
-      directory = substr(key, 1, index(key, SUBSEP) - 1)
-      if (!(directory in best) || by_peer[key] > by_peer[best[directory]]) best[directory] = key
-    }
+    take_largest(by_peer, best, best_count)
     for (directory in best) {
-      split(best[directory], part, SUBSEP)
-      print "peer", substr(directory, 7) + 0, by_peer[best[directory]], part[2]
-      delete by_peer[best[directory]]
+      print "peer", substr(directory, 7) + 0, best_count[directory], substr(best[directory], length(directory) + 2)
     }
   }
+}
+
+# Loads the peer and the name of each connected Unix socket of a namespace. /proc does not have the peers.
+# A line break in a name could imitate a row, so such sockets are left out.
+function read_unix_pairs(file,   command) {
+  command = (file == "self" ? "" : "nsenter --net=" file " ") "ss -xn not src '*\n*' 2>/dev/null"
+  while ((command | getline) > 0) {
+    if ($1 !~ /^u_/ || NF < 8) continue
+    unix_peer[$(NF - 2)] = $NF
+    if ($5 != "*") unix_name[$(NF - 2)] = $5
+  }
+  close(command)
+}
+
+# Counts Unix sockets by the process and the name at their other end. Listing them is slow, so this covers only the
+# namespace that has the most, and the host's own.
+function count_unix_peers(   file, busiest, socket, other, peer, name) {
+  busiest = "self"
+  unix_count[busiest] += 0
+  for (file in unix_count) {
+    if (unix_count[file] > unix_count[busiest]) busiest = file
+  }
+  if (unix_count["self"]) read_unix_pairs("self")
+  if (busiest != "self") read_unix_pairs(busiest)
+  for (socket in unix_peer) {
+    if (!(socket in unix_holders)) continue
+    other = unix_peer[socket]
+    peer = other == "0" ? "closed" : 0
+    if (other in unix_holders) peer = substr(unix_holders[other], 8) + 0
+    name = "*"
+    if (other in unix_name) name = unix_name[other]
+    if (socket in unix_name) name = unix_name[socket]
+    by_holders[unix_holders[socket], "unix " peer " " name]++
+  }
+}
+
+# Adds sockets with the same description, which is "STATE,TYPE,PEER" or empty, to the counts of a process.
+function count_sockets(directory, description, count,   field) {
+  sockets[directory] += count
+  if (!split(description, field, ",")) {
+    unlisted[directory] += count
+    return
+  }
+  if (field[1] == "08") close_wait[directory] += count
+  if (is_listen_state(field[1])) listening[directory] += count
+  by_type[directory, field[2]] += count
+  if (field[3] != "") by_peer[directory, field[2] " " field[3]] += count
 }
 
 !in_tables {
@@ -52,40 +97,41 @@ function print_top_peers(   round, key, part, best, directory) {
   }
   next
 }
-$1 == "pair" {
-  unix_peer[$2] = $3
-  unix_name[$2] = $4
-  next
-}
 $1 == "tcp" {
   listed_tcp += $2
   allocated_tcp = $3 # the same in every namespace
   next
 }
 $1 !~ /^[0-9]+$/ {
+  if ($1 == "in") namespace_file = $3
   print
   next
 }
+$2 != "-,unix" {
+  description[$1] = $2
+  next
+}
 # The path of a Unix socket can imitate a row of its table, so such a row replaces no other.
-$3 != "unix" || !($1 in state) {
-  state[$1] = $2
-  type[$1] = $3
-  peer[$1] = $4
+!($1 in description) {
+  description[$1] = $2
+  unix_count[namespace_file]++
 }
 END {
   print "disconnected", (allocated_tcp > listed_tcp ? allocated_tcp - listed_tcp : 0)
+  # Most sockets of a process are alike, so they are grouped before they are examined.
   for (i = 1; i <= socket_count; i++) {
-    directory = holder[i]
-    sockets[directory]++
-    if (inode[i] in unix_peer && !(inode[i] in first_holder)) first_holder[inode[i]] = directory
-    if (!(inode[i] in state)) unlisted[directory]++
-    else if (state[inode[i]] == "08") close_wait[directory]++
-    else if (is_listen_state(state[inode[i]])) listening[directory]++
+    text = description[inode[i]]
+    alike[holder[i], text]++
+    if (text == "-,unix") unix_holders[inode[i]] = unix_holders[inode[i]] " " holder[i]
   }
-  for (i = 1; i <= socket_count; i++) {
-    if (!(inode[i] in state)) continue
-    by_type[holder[i], type[inode[i]]]++
-    if ((description = describe_peer(inode[i])) != "") by_peer[holder[i], description]++
+  for (key in alike) {
+    split(key, part, SUBSEP)
+    count_sockets(part[1], part[2], alike[key])
+  }
+  count_unix_peers()
+  for (key in by_holders) {
+    split(key, part, SUBSEP)
+    for (i = split(part[1], directories, " "); i; i--) by_peer[directories[i], part[2]] += by_holders[key]
   }
   for (key in by_type) {
     split(key, part, SUBSEP)

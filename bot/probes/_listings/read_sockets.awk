@@ -1,4 +1,4 @@
-# Prints "INODE STATE TYPE PEER" for each socket in the tables of the current namespace. Only TCP has a state.
+# Prints "INODE STATE,TYPE,PEER" for each socket in the tables of the current namespace. Only TCP has a state.
 
 # Loads the number of sockets by table from sockstat or sockstat6.
 function read_sockstat(file) {
@@ -29,19 +29,9 @@ function print_table(name, inode_column,   file, is_tcp, has_peers, type) {
   has_peers = is_tcp || type == "udp"
   while ((getline <file) > 0) {
     if ($inode_column !~ /^[1-9][0-9]*$/) continue
-    print $inode_column, (is_tcp ? $4 : "-"), type, (has_peers ? describe_peer(is_tcp) : "")
-    if (type == "unix" && $6 == "03") has_unix_connections = 1
+    if (has_peers) print $inode_column, (is_tcp ? $4 : "-") "," type "," describe_peer(is_tcp)
+    else print $inode_column, "-," type
   }
-}
-
-# Prints "pair INODE PEER NAME" for each connected Unix socket. /proc does not have the peers.
-# A line break in a name could imitate a row, so such sockets are left out.
-function print_unix_pairs(   command) {
-  command = "ss -xn not src '*\n*' 2>/dev/null"
-  while ((command | getline) > 0) {
-    if ($1 ~ /^u_/ && NF >= 8 && $NF ~ /^[0-9]+$/) print "pair", $(NF - 2), $NF, $5
-  }
-  close(command)
 }
 
 BEGIN {
@@ -54,5 +44,4 @@ BEGIN {
   }
   print_table("packet", 9)
   print_table("unix", 7)
-  if (has_unix_connections) print_unix_pairs()
 }

@@ -98,3 +98,12 @@ async def test_show_says_how_to_upgrade_a_gate_without_it(gate, topic):
     reader = TopicReader(Observer(GateShell(gate), SystemClock(), PROBES), TOPICS[topic])
     counts = count_host(topic, HOST, await reader.visit(HOST))
     assert "netdiag gate script" in " ".join(counts.unread)
+
+
+@pytest.mark.parametrize(
+    ("topic", "match"), [("connections", "not 22"), ("sockets", ""), ("queues", ""), ("routes", ""), ("ipvs-table", "")]
+)
+@pytest.mark.parametrize("release", ["0.4.0"], indirect=True)
+async def test_show_uses_the_probes_of_the_previous_gate(gate, topic, match):
+    reader = TopicReader(Observer(GateShell(gate), SystemClock(), PROBES), TOPICS[topic], match)
+    assert count_host(topic, HOST, await reader.visit(HOST), match).unread == ()
