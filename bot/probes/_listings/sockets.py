@@ -154,8 +154,8 @@ def _parse_peer(count: int, words: Sequence[str], processes: Mapping[int, Proces
             return SocketPeer(count=count, protocol="unix", peer=str(owner), service=service)
         case [protocol, ends] if ends.startswith(("<", ">")):
             is_inbound = ends.startswith("<")
-            port, _, address = ends[1:].partition("<")
-            address, number = decode_socket(f"{address}:{port}" if is_inbound else ends[1:])
+            port, _, client = ends[1:].partition("<")
+            address, number = decode_socket(f"{client}:{port}" if is_inbound else ends[1:])
             return SocketPeer(
                 count=count, protocol=protocol, peer=str(address), service=str(number), is_inbound=is_inbound
             )

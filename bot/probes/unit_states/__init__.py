@@ -53,7 +53,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnitStatesFa
     if reading.text.startswith("manager "):
         return _convert_pid_files(UNITS_PROBE.parse(readings, other_facts))
     units = []
-    names = set()
+    names: set[str] = set()
     properties, has_files, files = reading.text.partition("\nUnitFiles=")
     for block in properties.strip().split("\n\n"):
         values = dict(sanitize_text(line, 300).partition("=")[::2] for line in block.split("\n"))
