@@ -14,6 +14,7 @@ harmless:
   "* setpriv": nsenter drops the privileges instead
   "*_flows conntrack": /proc/net/nf_conntrack is read instead
   "all_[inr]* ip": "`show` prints the rows of ip as they are"
+  "all_sockets ss": Unix sockets are still counted, but no peer is named for them
   "container_runtime curl": a curl that does not work is not offered as a client
   "flow_arp ip": the result is that no interface was found to ask on
   "kernel_log dmesg": the test's host is a container, which has no kernel log; elsewhere the journal is read, or the probe fails
