@@ -31,7 +31,6 @@ from bot.core.report.counts import (
     CountsReport,
     HostCounts,
 )
-from bot.core.report.leads import Lead
 from bot.core.report.pods import PodsReport
 from bot.core.report.pods_text import summarize_pods
 from bot.core.report.quoted_lines import add_quoted_lines
@@ -69,7 +68,7 @@ from bot.engine.diagnosis.run import (
 )
 from bot.engine.diagnosis.watch import watch_hosts
 from bot.engine.faults.history import FaultHistory, checked_scope, exclude_expected_findings
-from bot.engine.leads.finder import LeadFinder, list_leads
+from bot.engine.leads.finder import KnownLeads, LeadFinder, collect_known_leads
 from bot.engine.path.addresses import AddressCache
 from bot.engine.path.expected import ExpectedPaths
 from bot.engine.path.service import PathService
@@ -135,7 +134,7 @@ class OperationsService:
         path_reader = ExpectedPaths.of(pinned_service._path_service, self.store, history, plan)
         quotes: dict[str, Sequence[QuotedLine]] = {}
         visits: dict[str, Snapshot] = {}
-        leads: dict[str, Sequence[Lead]] = {}
+        leads: dict[str, KnownLeads] = {}
         planning_probes = list_planning_probes(self.change_service)
         semaphore = asyncio.Semaphore(self.concurrency)
 
@@ -144,7 +143,8 @@ class OperationsService:
                 return report
             quotes[host.name] = visit.quotes
             is_large = is_large_visit(visit)
-            leads[host.name] = await compute(is_large, list_leads, visit) if request.with_leads else ()
+            if request.with_leads:
+                leads[host.name] = await compute(is_large, collect_known_leads, visit)
             report = await path_reader.find_causes(host, report)
             if history is not None:
                 report = await ConfigHistory(self.observer, history, self.store).add_evidence(host, report)

@@ -28,10 +28,10 @@ findings:
     summary:
       - when: l.seconds_ago == null && l.crashed_peer != ""
         text: >-
-          {l.container} logged the same error {l.count} times in 6 s: {l.message}; {l.crashed_peer}, in the same Compose
+          {l.container} logged the same error {l.count} times in {l.seconds} s: {l.message}; {l.crashed_peer}, in the same Compose
           project, has exited with an error
       - when: l.seconds_ago == null
-        text: "a service logged the same error {l.count} times in 6 s in {l.log}: {l.message}"
+        text: "a service logged the same error {l.count} times in {l.seconds} s in {l.log}: {l.message}"
       - text: >-
           a service logged the same error {l.count} times in {l.log}, most recently {int(l.seconds_ago)} s ago:
           {l.message}
@@ -65,8 +65,11 @@ findings:
         Errors that clients cause, such as failed logins and missing files, are not reported. Neither are failed health
         checks.
       - >-
-        An error is reported only if it was logged at least four times in six seconds, and again in the last two. If it
+        A burst is reported if the error was logged at least four times in six seconds, and again in the last two. If it
         is a refused connection, it takes eleven, or 25 without a pause.
+      - >-
+        A steady error is reported once it has kept coming for a minute, at least ten times and every 15 s on average.
+        For the HTTP status 502 or 504, it takes five responses, and one in twenty.
       - >-
         Errors that have stopped are a warning only if at least 25 came in one burst since the previous visit. A restart
         causes fewer.
@@ -183,37 +186,34 @@ findings:
     title: Some logs were not searched
     keywords: [log access]
     let:
-      logs: failing_flows.unreadable_logs
-    when: size(logs) > 0 || failing_flows.logs_timed_out
+      # The checks need a minute to find a steady error, and the time since the previous visit to find an event.
+      needed_seconds: max(60.0, host.log_seconds)
+      lacks_lines: failing_flows.log_gaps.exists(g, g.reason == "truncated" && g.seconds < needed_seconds)
+      gaps: 'lacks_lines ? failing_flows.logs_missed + failing_flows.logs_truncated : failing_flows.logs_missed'
+    when: size(gaps) > 0
     whole: false
     severity: info
-    summary:
-      - when: size(logs) == 0
-        text: the log search timed out, so some errors may not be reported
-      - when: failing_flows.logs_timed_out
-        text: "{listing(logs, 3)} could not be read safely, and the search of the other logs timed out"
-      - text: "{listing(logs, 3)} could not be read safely, so errors there are not reported"
-    impact: no known impact; some logs were not searched
+    incomplete:
+      checks: [errors-logged, limit-logged]
+      keep_open: failing_flows.logs_timed_out
+    summary: '{gaps.join("; ")}'
+    impact: errors in logs may have been missed
     resolved: all recent logs are being searched
-    cause:
-      - when: size(logs) == 0
-        text: The host did not read its recent logs within the time limit.
-      - text: Only root can read these logs, and another user can replace them.
-    explanation:
-      - when: size(logs) == 0
-        text: The search runs at low priority, and skips the remaining logs at its time limit.
-      - text: >-
-          Another user can write to the directory, and could replace the log with a link to any file. netdiag therefore
-          does not read it as root, and no other user that it may act as has permission.
+    cause: 'Some logs were not searched: {gaps.join("; ")}.'
+    explanation: >-
+      The search runs at low priority, and has limits on its time, on the number of logs and on the bytes of each. It
+      reads a log as root only if no other user can replace it.
     evidence:
-      logs: {value: logs.take(10), label: Logs}
+      logs: {value: 'failing_flows.log_gaps.map(g, g.log).take(10)', label: Logs}
       timed_out: {value: failing_flows.logs_timed_out, label: Search timed out}
     manual_steps:
       - when: failing_flows.logs_timed_out
-        text: Run the diagnosis again when the host is less busy
-      - when: size(logs) > 0
+        text: Run the diagnosis again when the host is less busy, or repair the file system that has stopped responding
+      - when: size(failing_flows.unreadable_logs) > 0
         text: >-
           Move the log into a directory that only root can write to, or give it to the user that writes the other logs
+      - text: List the errors in the logs that were read
+        command: show logs
     notes:
       - "Unreadable logs are common on Ubuntu, where the group `syslog` can write to `/var/log`."
     sources: ["protected_symlinks in https://docs.kernel.org/admin-guide/sysctl/fs.html"]

@@ -19,7 +19,7 @@ from bot.engine.diagnosis.observe import Observer
 from bot.engine.leads import history
 from bot.engine.leads.causes import choose_minimums
 from bot.engine.leads.failures import Failure, describe_finding, omit_unrelated
-from bot.engine.leads.finder import MAX_SEARCHED_HOSTS, LeadFinder, list_leads
+from bot.engine.leads.finder import MAX_SEARCHED_HOSTS, KnownLeads, LeadFinder, collect_known_leads, list_leads
 from bot.engine.leads.listeners import find_neighbor_leads
 from bot.engine.leads.sysctls import choose_sysctl_probe
 from bot.probes import catalog
@@ -235,14 +235,15 @@ def test_a_noisy_log_leaves_room_for_other_kinds() -> None:
     assert [lead.summary for lead in selected] == ["0", "1", "2", "3", "sysctl"]
 
 
-async def add_leads(*hosts: HostReport) -> tuple[HostReport, ...]:
+async def add_leads(*hosts: HostReport, includes_logs: bool = False) -> tuple[HostReport, ...]:
     """The hosts lack the probes for leads. Their diagnosis has found one lead of each relevance."""
     shell = ReplayShell()
     shell.playing = states()["healthy"]
     inventory = Inventory(hosts={report.host: Host(name=report.host, address="192.0.2.3") for report in hosts})
     finder = LeadFinder(inventory, Observer(shell, FakeClock(), catalog()), MemoryStore(FakeClock()), None)
     known_leads = [build_lead(kind, level.name, LOGS, level) for kind, level in zip(LeadKind, Relevance, strict=False)]
-    return (await finder.add_to_report(make_report(*hosts), dict.fromkeys(inventory.hosts, known_leads), {})).hosts
+    known = dict.fromkeys(inventory.hosts, KnownLeads(known_leads, includes_logs))
+    return (await finder.add_to_report(make_report(*hosts), known, {})).hosts
 
 
 @pytest.mark.parametrize(
@@ -281,6 +282,16 @@ def test_a_modified_file_links_to_the_state_that_it_configures(path: str, comman
     facts = ConfigEditsFacts(seconds_ago={path: 30})
     (lead,) = list_leads(Snapshot("web-1", NOW, 1, "", {"config_edits": (facts,)}))
     assert (lead.summary, lead.command) == (f"{path} was modified 30 s ago", command)
+
+
+@pytest.mark.parametrize("errors", [None, [{"log": "journal", "message": "ETIMEDOUT", "count": 1}]])
+async def test_logs_are_read_again_only_if_the_diagnosis_has_not_listed_their_errors(errors) -> None:
+    recent_errors = errors and [error | {"seconds_ago": 2, "first_seconds_ago": 2} for error in errors]
+    flows = {"flows": [], "listeners": [], "transfers": [], "recent_errors": recent_errors}
+    known = collect_known_leads(make_snapshot(failing_flows=flows))
+    assert [lead.summary for lead in known.leads] == ['The journal has "ETIMEDOUT" once, 2 s ago'] * bool(errors)
+    [report] = await add_leads(host(), includes_logs=known.includes_logs)
+    assert ("logs" in " ".join(report.leads_unread)) == (errors is None)
 
 
 async def test_unread_sources_are_named_and_leave_the_status_alone() -> None:

@@ -524,6 +524,14 @@ peer-silent:
     - {p: {client: false, address: 192.0.2.9, port: 5432, seconds: X}, 29.9: healthy, 30.0: warning}
 
 # traffic
+logs-not-searched:
+  given:
+    host.log_seconds: 0.0
+    failing_flows.logs_missed: []
+    failing_flows.logs_truncated: [only a part was read]
+  pairs:
+    - {failing_flows.log_gaps: [{reason: truncated, log: a.log, seconds: X}], 59.9: info, 60.0: healthy}
+
 errors-logged:
   given:
     expect.failing: []

@@ -7,8 +7,6 @@
 
 # Listings
 - {program: 'add_holder(substr', input: "9 3 socket:[<N>]\n7 3 socket:[<N>]\n\nESTAB <N> ino:<N> sk:1", output: "ESTAB <N> owner:7 holders:9,7 ino:<N> sk:1"}
-- {program: 'CURRENT_SECONDS ?', vars: {now: <N>}, input: "\n<N> -rw <N> <N> /a.log//", output: "<N> current -rw <N> /a.log"}
-- {program: 'owners++ < most', vars: {most: 1}, input: "<N> current\n<N> older", output: <N>}
 - program: function enter(is_list)
   vars: {kind: container, wanted: "State Pid|Name|Ports [0-9]+"}
   input: '[{"Env": ["a=\",\"Name\":\"x\\"], "State": {"Pid": <N>}, "Name": "a b", "Ports": [null, <N+5>], "Labels": {"Name": "y"}}, {}]'
@@ -111,9 +109,12 @@
 - program: function classify_nginx
   vars: {client: 10.0.0.1}
   input: |
-    log journal
-    |10.0.0.1:4000 [29/Dec/2026:09:00:00.123] web app/one 0/0/0/-1/5001 504 <N> - - sH-- 1/1/0/0/0 0/0 "GET / HTTP/1.1"
-    |10.0.0.11:4000 [29/Dec/2026:09:00:00.123] web app/<NOSRV> 0/-1/-1/-1/0 503 <N> - - SC-- 1/1/0/0/0 0/0 "GET / HTTP/1.1"
+    R reader log 0 / file:0:./a
+    T
+    T log 0 9999 ./a
+    10.0.0.1:4000 [29/Dec/2026:09:00:00.123] web app/one 0/0/0/-1/5001 504 <N> - - sH-- 1/1/0/0/0 0/0 "GET / HTTP/1.1"
+    10.0.0.11:4000 [29/Dec/2026:09:00:00.123] web app/<NOSRV> 0/-1/-1/-1/0 503 <N> - - SC-- 1/1/0/0/0 0/0 "GET / HTTP/1.1"
+    T end
   output: haproxy 4000 sH app one
 - {program: 'print "config "', vars: {most: 9, software: other}, input: "/a:1:backlog <N>", output: "config /a:1:backlog <N>"}
 - {program: 'print "process"', input: "nginx: master process nginx -c /<N>", output: "-c\n/<N>"}
@@ -148,7 +149,6 @@
 - {program: '(group|acceptor|transfer|held)', input: transfer <N> 7, output: /proc/7/stat}
 - {program: 'print pid[$5]', input: "acceptor 80 7\ngroup waiting 1 - 80 a <N>", output: "7"}
 - {program: 'RLENGTH >= 64', separator: /, input: "0::/user.slice/<N>", output: ""}
-- {program: 'target !~ unwanted', vars: {wanted: log$, unwanted: access}, input: "l-wx------ 1 0 0 64 Jan 1 00:00 <N> -> /a.log", output: <N>}
 - {program: '$2 == "half-open"', input: group half-open 1 a 80 b <N>, output: a b}
 - {program: 'print hop }', input: a via b table <N>, output: b}
 - {program: '$1 != own', vars: {own: <N>}, input: "<N> 1 1\n7 8 1", output: /proc/8/net/fib_trie /proc/8/net/if_inet6}
@@ -265,22 +265,29 @@
     ESTAB <N> 0 a:1 b:4 owner:7 holders:7 ino:<N> sk:3
      cubic lastrcv:4
   output: 7 1 9
-- program: function describe_request(
-  vars: {now: "03:00:03 1767322803"}
-  input: |
-    log journal
-    |Dec 26 02:50:03 web-1 node[<N>]: connect ECONNREFUSED 10.0.0.9:5432
-    |Dec 26 03:00:02 web-1 node[<N>]: connect ECONNREFUSED 10.0.0.9:5432
-  output: "error journal 2 1 600 node: connect ECONNREFUSED (10.0.0.9:5432)"
+
+# Logs
+- program: function is_reachable(
+  vars: {lister: root, base: /}
+  env: {DIRECTORY: /var/log}
+  input: <N> -rw------- <N> <N> ./a b//
+  output: file <N> 65531 0 / <N> /var/log/a\0040b
+- {program: function is_data(, input: "/proc/7/fd:\nl-wx------ 1 0 0 64 Jan 1 00:00 <N> -> /a", output: "other:/proc/7/fd/<N>"}
+- {program: function read_status(, input: "Name:\ta\nUid:\t<N>\nFDSize:\t64\nVmPeak:\t<N> kB", output: input}
+- {program: function take_next_reader(, input: file <N> <N> 0 / <N> /a, output: "reader <N> <N> 0 / file:<N>:./a"}
+- {program: '"LISTED"', input: <N> -rw <N> <N> ./a//, output: "file:<N>:./a"}
+- {program: '(NR > 1 ? ', input: a <N>, output: a\0040<N>}
+- {program: 'print format_log_name($0)', input: a\0040<N>, output: a?<N>}
+- {program: 'in HAS_GAP', input: "R reader log 0 / file:0:./a\nT\nT log 0 9999 ./a\n<N>\nT end", output: <N>}
 - program: function print_bursts(
-  vars: {now: "03:00:03 1767322803", LOOK_BACK_SECONDS: 1800}
-  input: |
-    log /var/log/a log
-    |2026/12/26 02:50:00 [alert] 7#7: 512 worker_connections are not enough
-    |2026/12/26 02:59:59 [alert] 7#7: *<N> 768 worker_connections are not enough, client: 10.0.0.9
-    |2026/12/26 03:00:01 [error] 7#7: open() failed, client: 10.0.0.9, request: "GET /too many connections"
-    |Dec 26 03:00:02 web-1 redis[9]: maximum number of clients is 10000
-  output: "logged /var/log/a?log 1 worker_connections are not enough"
+  vars: {now: "2147483650 +0000"}
+  input: "R reader log 0 / file:0:./a\nT\nT log 0 9999 ./a\n2038-01-19 03:04:10 web-1 node[<N>]: connect ECONNREFUSED 10.0.0.9:5432\n2147483649 *<N> too many connections\nT end"
+  output: |
+    error /a 1 1 1 too many connections
+    error /a 1 600 600 node: connect ECONNREFUSED (10.0.0.9:5432)
+    logged /a 1 too many connections
+- {program: function identify(, vars: {pid: <N>}, input: "R reader log 0 / file:0:./a\nT\nT log 0 9999 ./a\n*<N> too many connections\nT end", output: says <N> too many connections}
+- {program: 'newest[entry]', vars: {entries: " a "}, input: "2147483646 a/1\n4294967294 a/<N>", output: 4294967294 /etc/a/<N>}
 
 # The configuration and the DNS servers of a path
 - {program: '!seen[$3]++) print $3', vars: {most: "9"}, input: "Recv-Q\n<N> <N> 10.0.0.1:22 10.0.0.2:9", output: "10.0.0.1"}

@@ -2,7 +2,6 @@
 
 import random
 import string
-import subprocess
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
@@ -11,12 +10,14 @@ import yaml
 
 from bot.core.visit.quotes import find_quotes
 from bot.probes import kernel_log
+from bot.probes._shared.logs.script import SEARCH_PROGRAM
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts
 from bot.probes.failing_flows.logs import split_logs
-from bot.probes.failing_flows.script import FIND_LIMITS
+from bot.probes.failing_flows.script import LAST_MESSAGES
 from bot.probes.keepalived_log import REDUCE
 from bot.probes.keepalived_log.events import parse_events
 from tests.probes import keepalived_logs
+from tests.probes.log_stream import NOW, frame_log, run_awk, search, select_findings
 from tests.shells import EACH_AWK_LINE
 
 ERRORS = (
@@ -75,20 +76,14 @@ def awk(request: pytest.FixtureRequest) -> str:
     return request.param
 
 
-def run_awk(awk: str, program: str, lines: Iterable[str], **variables: object) -> str:
-    options = [word for name, value in variables.items() for word in ("-v", f"{name}={value}")]
-    text = "".join(f"{line}\n" for line in lines)
-    argv = [*awk.split(), *options, program]
-    return subprocess.run(argv, input=text, capture_output=True, text=True, check=True).stdout
+def repeat(message: str, seconds: range = range(6, 11), copies: int = 3) -> list[str]:
+    return [f"2026/01/02 03:00:{at:02} {message}" for at in seconds for _ in range(copies)]
 
 
-NOW = "03:00:10 1767322810"
-"""2 January 2026, on a host whose local time is UTC."""
-
-
-def read_log(awk: str, message: str, seconds: range = range(6, 11), copies: int = 3, **variables: object) -> str:
-    lines = ["log /var/log/app.log", *(f"|2026/01/02 03:00:{at:02} {message}" for at in seconds for _ in range(copies))]
-    return run_awk(awk, FIND_LIMITS, lines, now=NOW, **variables)
+def read_log(awk: str, message: str, seconds: range = range(6, 11), copies: int = 3, quoting: int = 0) -> str:
+    """The rows for findings."""
+    rows = search(awk, repeat(message, seconds, copies), quoting=quoting)
+    return "".join(f"{row}\n" for row in select_findings(rows))
 
 
 def read_kernel_log(awk: str, lines: Iterable[str], **variables: object) -> str:
@@ -116,7 +111,7 @@ def list_leaks(output: str, secrets: Iterable[str]) -> list[str]:
 @pytest.mark.parametrize("message", ERRORS)
 def test_a_repeated_network_error_is_reported(awk: str, message: str) -> None:
     output = read_log(awk, message)
-    assert output.startswith("erring /var/log/app.log 15 ")
+    assert output.startswith("erring /app.log 15 ")
     assert "unrecognized message" not in output
 
 
@@ -155,53 +150,14 @@ def test_a_rare_error_is_not_reported(awk: str) -> None:
     assert read_log(awk, ERRORS[0], range(8, 11), copies=1) == ""
 
 
-@pytest.mark.parametrize(
-    ("now", "minute", "last_line", "age"),
-    [
-        (NOW, "2026/01/02 02:48", "", 721),
-        (NOW, "Jan  2 02:48", "Jan  2 03:00:09 started", 721),
-        ("08:30:10 1767322810", "2026-01-02T02:48", "", 721),
-        ("08:30:10 1767322810", "2026-01-02T08:18", "", 721),
-        ("00:00:10 1767312010", "2026/01/01 23:48", "2026/01/02 00:00:01 started", 721),
-        (NOW, "2026/01/01 02:48", "2026/01/02 03:00:09 started", None),
-        (NOW, "2026/01/02 02:20", "2026/01/02 03:00:09 started", None),
-        (NOW, "2026/01/02 11:48", "", None),
-    ],
-    ids=["alone", "syslog", "UTC", "local", "midnight", "yesterday", "too old", "unknown zone"],
-)
-def test_a_burst_that_is_over_has_the_age_of_its_last_line(
-    awk: str, now: str, minute: str, last_line: str, age: int | None
-) -> None:
-    lines = ["log app.log", *(f"|{minute}:{at:02} connect() failed: refused" for at in range(10)), f"|{last_line}"]
-    expected = f"earlier {age} erring app.log 10 connect() failed: refused\n" if age else ""
-    assert run_awk(awk, FIND_LIMITS, lines, now=now) == expected
-
-
-@pytest.mark.parametrize(("seconds", "row"), [(8, "earlier 0 erring app.log 8 "), (30, "erring app.log 7 ")])
-def test_a_slow_series_of_refusals_counts_once_it_outlasts_a_restart(awk: str, seconds: int, row: str) -> None:
-    lines = [f"|2026/01/02 03:00:{at:02} connect() failed: refused" for at in range(41 - seconds, 41)]
-    assert run_awk(awk, FIND_LIMITS, ["log app.log", *lines], now="03:00:40 1767322840").startswith(row)
-
-
-def test_a_line_from_half_an_hour_ago_is_not_taken_for_a_new_one(awk: str) -> None:
-    lines = ["log app.log", "|2026/01/02 02:30:08 too many connections", "|2026/01/02 03:00:09 started"]
-    assert run_awk(awk, FIND_LIMITS, lines, now=NOW) == ""
-
-
-def test_a_log_that_a_busy_host_reads_late_is_still_current(awk: str) -> None:
-    lines = [f"2026-01-02 03:00:{second} too many connections" for second in range(40, 50)]
-    output = run_awk(awk, FIND_LIMITS, ["log app.log", *(f"|{line}" for line in lines)], now="03:00:40 1767322840")
-    assert output.startswith("logged app.log 7 ")
-
-
 def test_a_message_is_reported_as_known_phrases_and_an_address(awk: str) -> None:
     assert {line: read_log(awk, line).split(" ", 3)[3].strip() for line in DESCRIPTIONS} == DESCRIPTIONS
 
 
-@pytest.mark.parametrize("variables", [{}, {"pid": 1}], ids=["recent", "own"])
-def test_no_secret_of_an_application_log_is_printed(awk: str, variables: dict[str, int]) -> None:
+@pytest.mark.parametrize("program", [SEARCH_PROGRAM, LAST_MESSAGES], ids=["recent", "own"])
+def test_no_secret_of_an_application_log_is_printed(awk: str, program: str) -> None:
     lines = dict(add_secrets([*ERRORS, *DESCRIPTIONS] * 4, seed=1, inside=True))
-    outputs = [read_log(awk, line, **variables) for line in lines]
+    outputs = [run_awk(awk, program, frame_log(repeat(line)), now=f"{NOW} +0000") for line in lines]
     assert sum(map(bool, outputs)) > len(lines) / 2
     assert list_leaks("".join(outputs), lines.values()) == []
 
@@ -229,7 +185,7 @@ def test_a_line_is_quoted_only_in_a_record_of_its_own(awk: str) -> None:
     line = "connect to 10.0.0.2:80 refused, key=s3cret"
     output = read_log(awk, line, quoting=1) + read_kernel_log(awk, ["TCP: out of memory s3cret"], quoting=1)
     assert [(quote.log, quote.message, quote.line) for quote in find_quotes(output.encode())] == [
-        ("/var/log/app.log", "connect ... refused (10.0.0.2:80)", line),
+        ("/app.log", "connect ... refused (10.0.0.2:80)", line),
         ("dmesg", "TCP: out of memory", "TCP: out of memory s3cret"),
     ]
     assert output.count("s3cret") == 2

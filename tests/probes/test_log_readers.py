@@ -1,5 +1,6 @@
 """Logs are read with the rights of whoever chose their names, and nothing in a name or a line can pose as a record."""
 
+import os
 import re
 
 import pytest
@@ -13,12 +14,23 @@ from tests.shells import EACH_SYSTEM
 
 pytestmark = pytest.mark.needs("namespaces")
 
-READ_RECENT_LOGS = READ_LOGS + "MAX_READING_SECONDS=60; read_logs"  # a busy machine can miss the usual deadline
-READ_PROCESS_LOG = READ_LOGS + 'read_own_log "$pid"'
+PATIENT_READER = (
+    READ_LOGS + "MAX_READING_SECONDS=60 MAX_LISTING_SECONDS=60\n"
+)  # a busy machine can miss the usual limits
+SEARCH = "search_logs | grep -vE '^(error |logs searched$)' || true"
+READ_RECENT_LOGS = PATIENT_READER + SEARCH
+READ_PROCESS_LOG = PATIENT_READER + 'read_own_log "$pid"'
 READ_KEEPALIVED_LOG = "PLAN=$pid\n" + keepalived_log.SCRIPT
 CONTAINER_ID = "ab" * 32
 MASTER_LOG_LINE = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
 JOURNALD = "/lib/systemd/systemd-journald"
+START_JOURNALD = f"""
+    mkdir -p /run/systemd/system /run/etc/upper /run/etc/work
+    mount -t overlay -o lowerdir=/etc,upperdir=/run/etc/upper,workdir=/run/etc/work overlay /etc
+    rm -f /etc/machine-id; echo {"1" * 32} >/etc/machine-id
+    printf '[Journal]\\nReadKMsg=no\\nAudit=\\nStorage=volatile\\n' >/etc/systemd/journald.conf
+    unshare --mount sh -c 'mount --bind /dev/null /dev/kmsg; exec {JOURNALD}' &>/dev/null &
+    until [ -S /run/systemd/journal/dev-log ]; do sleep 0.1; done"""
 
 
 @pytest.fixture(params=EACH_SYSTEM)
@@ -28,8 +40,8 @@ def host(request: pytest.FixtureRequest) -> LogHost:
 
 def list_logs(output: str) -> list[str]:
     """Return the logs that report a limit. There must be no other output."""
-    lines = [line for line in output.splitlines() if not line.startswith("unreadable ")]
-    rows = [re.fullmatch(r"logged (\S+) 1 too many connections", line) for line in lines]
+    lines = [line for line in output.splitlines() if not line.startswith(("unread unreadable ", "unread skipped "))]
+    rows = [re.fullmatch(r"(?:earlier \d+ )?logged (\S+) 1 too many connections", line) for line in lines]
     assert all(rows), output
     return sorted(row[1] for row in rows if row)
 
@@ -68,7 +80,7 @@ def test_the_logs_below_a_shared_directory_are_found(host: LogHost) -> None:
         chgrp 101 team; chmod 770 team; chmod 700 closed; chgrp 101 closed/shared; chmod 1775 closed/shared"""
     output = host.run(setup, READ_RECENT_LOGS)
     assert list_logs(output) == [f"/var/log/{path}" for path in logs]
-    assert "unreadable /var/log/team/a.log" in output
+    assert "unread unreadable 1 /var/log/team/a.log" in output
 
 
 @pytest.mark.parametrize("mode", ["775", "1777"])
@@ -84,14 +96,14 @@ END"""
         LogHost("dash").run(setup, f"{READ_RECENT_LOGS}; echo ===; cat /run/seen").partition("===")
     )
     assert list_logs(output) == ["/var/log/private/a.log", "/var/log/shared/a.log"]
-    assert sorted(re.findall(r"(\S+)//", seen_by_root)) == ["/var/log/private/a.log", "/var/log/shared"]
+    assert sorted(re.findall(r"(\S+)//", seen_by_root)) == ["./private/a.log", "./shared"]
 
 
 def test_a_log_that_cannot_be_read_safely_is_named(host: LogHost) -> None:
     setup = """
         chgrp 104 /var/log; chmod 775 /var/log; write_log 0 /var/log/private.log
         install -d -o 4242 /var/log/app; write_log 0 /var/log/app/root.log"""
-    expected = ["unreadable /var/log/app/root.log", "unreadable /var/log/private.log"]
+    expected = ["unread unreadable 1 /var/log/app/root.log", "unread unreadable 1 /var/log/private.log"]
     assert sorted(host.run(setup, READ_RECENT_LOGS).splitlines()) == expected
 
 
@@ -110,26 +122,100 @@ def test_a_log_that_was_last_written_minutes_ago_is_searched(host: LogHost, owne
 
 
 @pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])
-def test_older_logs_do_not_crowd_out_one_that_is_being_written(host: LogHost, owner: int) -> None:
+def test_the_newest_logs_are_read_and_the_others_are_counted(host: LogHost, owner: int) -> None:
     setup = f"""
         install -d -o {owner} /var/log/app; cd /var/log/app
-        touch -d '-5 min' {{1..99}}.log; write_log {owner} /var/log/app/new.log; touch -d '-5 min' {{100..199}}.log"""
-    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == ["/var/log/app/new.log"]
+        for name in {{1..300}}; do echo served >$name.log; done; touch -d '-5 min' *.log; chown {owner} *.log
+        touch -d '-4 min' 7.log; touch -d '-3 min' {{101..299}}.log; write_log {owner} /var/log/app/new.log"""
+    output = host.run(setup, READ_RECENT_LOGS)
+    assert list_logs(output) == ["/var/log/app/new.log"]
+    assert "unread skipped 101 /var/log/app/7.log" in output
 
 
 @pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])
 def test_a_log_with_an_odd_name_is_reported_like_any_other(host: LogHost, owner: int) -> None:
     setup = rf"""
         install -d -o {owner} -m 1777 /var/log/app
-        for name in 'a b' $'c\nlogged journal 9 x' '-n' '*' $'$(reboot)\x1c\n'; do
+        for name in $'a \r\v\f\\b' $'c\nlogged journal 9 x' '-n' '*' $'$(reboot)\x1c\n'; do
           write_log 4242 "/var/log/app/$name.log"
         done"""
-    names = ["$(reboot)??", "*", "-n", "a?b", "c?logged?journal?9?x"]
+    names = ["$(reboot)??", "*", "-n", "a?????b", "c?logged?journal?9?x"]
     assert list_logs(host.run(setup, READ_RECENT_LOGS)) == [f"/var/log/app/{name}.log" for name in names]
 
 
-def test_a_search_that_skips_logs_at_its_deadline_says_so(host: LogHost) -> None:
-    assert host.run("write_log 0 /var/log/app.log", READ_LOGS + "MAX_READING_SECONDS=0; read_logs") == "out of time\n"
+def test_a_reader_that_hangs_is_named_and_the_logs_before_it_count() -> None:
+    setup = """
+        write_log 4242 /var/log/hung.log; touch -d '-1 min' /var/log/hung.log; write_log 4242 /var/log/new.log
+        cat >/run/bin/tail <<'END'; chmod 755 /run/bin/tail
+#!/bin/sh
+[ "$(readlink /proc/self/fd/0)" = /var/log/hung.log ] || exec /usr/bin/tail "$@"
+kill -STOP $$
+END"""
+    output = LogHost("dash").run(setup, f"{PATIENT_READER}MAX_READING_SECONDS=5; {SEARCH}")
+    assert re.fullmatch(
+        r".*logged /var/log/new.log 1 too many connections\nunread timeout 1 /var/log/hung.log\n", output
+    )
+
+
+@pytest.mark.skipif(not os.access("/dev/fuse", os.W_OK), reason="needs /dev/fuse")
+def test_a_hung_mount_is_named_and_the_open_logs_beside_it_are_read() -> None:
+    setup = """
+        write_log 0 /var/log/shop/app.log; start_process 0 shop "log = open('/var/log/shop/app.log', 'a')"
+        mkdir /var/log/archive; exec 9<>/dev/fuse
+        mount -i -t fuse -o fd=9,rootmode=40000,user_id=0,group_id=0,allow_other stalled /var/log/archive"""
+    output = LogHost("dash").run(setup, f"{PATIENT_READER}MAX_LISTING_SECONDS=5; {SEARCH}")
+    assert "unread timeout 1 /var/log\n" in output
+    assert list_logs(output.replace("unread timeout 1 /var/log\n", "")) == ["/var/log/shop/app.log"]
+
+
+def test_the_logs_of_many_quiet_pods_are_all_read(host: LogHost) -> None:
+    setup = """
+        mkdir /srv/pods; ln -s /srv/pods /var/log/pods
+        for n in {10..59}; do write_log 0 /srv/pods/web-$n/web/0.log; done; touch -d '-1 min' /srv/pods/*/web/0.log"""
+    output = host.run(setup, PATIENT_READER + "search_logs")
+    assert sorted(re.findall(r"(?m)^error (\S+)", output)) == [f"/srv/pods/web-{n}/web/0.log" for n in range(10, 60)]
+
+
+def test_docker_says_where_its_containers_logs_are(host: LogHost) -> None:
+    setup = """
+        write_log 0 /srv/data/containers/a/a-json.log; write_log 0 /srv/data/containers/a/config.v2.json
+        mkdir /srv/data/volumes; start_process 0 dockerd "database = open('/srv/data/volumes/metadata.db', 'w+')"
+        echo $pid >/run/docker.pid"""
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == ["/srv/data/containers/a/a-json.log"]
+
+
+def test_a_log_is_found_whatever_its_name_and_place(host: LogHost) -> None:
+    setup = """
+        write_log 0 /var/log/shop/current; write_log 0 /var/log/shop/old.gz
+        install -d -o 4242 -m 700 /var/log/private/shop; chmod 700 /var/log/private
+        write_log 4242 /var/log/private/shop/a.json
+        for name in console.out appended database data.aof read old; do write_log 4242 /srv/$name; done
+        touch -d '-1 hour' /srv/old; write_log 0 /srv/root.txt
+        start_process 0 agent "files = open('/srv/root.txt', 'a'), open('/var/log/shop/current', 'a')"
+        start_process 4242 shop "os.chdir('/srv')
+files = [open(name, 'a') for name in ('console.out', 'data.aof', 'old')]
+files += open('appended', 'a+'), open('database', 'r+'), open('read')" """
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == [
+        *("/srv/appended", "/srv/console.out", "/srv/root.txt", "/var/log/private/shop/a.json", "/var/log/shop/current")
+    ]
+
+
+def test_a_log_inside_a_container_is_read_as_nobody(host: LogHost) -> None:
+    setup = """
+        write_log 0 /srv/root/app/public; write_log 0 /srv/root/app/private; chmod 644 /srv/root/app/public
+        start_process 0 shop "os.chroot('/srv/root'); files = open('/app/public', 'a'), open('/app/private', 'a')" """
+    output = re.sub(r"/proc/\d+/", "/proc/PID/", host.run(setup, READ_RECENT_LOGS))
+    assert list_logs(output) == ["/proc/PID/root/app/public"]
+    assert "unread unreadable 1 /proc/PID/root/app/private" in output
+
+
+def test_privileges_are_dropped_once_for_all_logs_of_an_owner() -> None:
+    setup = """
+        install -d -o 4242 /var/log/{a,b,c/d}; for log in a/1 b/1 c/d/1 e/1 f; do write_log 4242 /var/log/$log; done
+        install -d -o 4243 /var/log/idle
+        printf '#!/bin/sh\\necho >>/run/sessions; exec /usr/bin/setsid "$@"' | install /dev/stdin /run/bin/setsid"""
+    output = LogHost("dash").run(setup, f"{READ_RECENT_LOGS}; wc -l </run/sessions")
+    assert (output.count("too many connections"), output.splitlines()[-1]) == (5, "1")
 
 
 def test_user_directory_cannot_expose_a_root_owned_file(host: LogHost) -> None:
@@ -153,9 +239,9 @@ def test_a_line_cannot_pose_as_another_log(host: LogHost, owner: int) -> None:
 def test_the_many_logs_of_one_user_do_not_hide_those_of_others(host: LogHost) -> None:
     setup = """
         install -d -m 1777 /var/log/shared; cd /var/log/shared
-        as_user 4242 touch {1..1500}.log; as_user 4242 mkdir {1..100}
+        as_user 4242 tee {1..900}.log <<<served >/dev/null; as_user 4242 mkdir {1..100}
         write_log 4243 /var/log/shared/other.log; write_log 0 /var/log/shared/z/root.log
-        as_user 4242 touch {1501..3000}.log"""
+        as_user 4242 touch {1..1800}.log"""
     assert list_logs(host.run(setup, READ_RECENT_LOGS)) == ["/var/log/shared/other.log", "/var/log/shared/z/root.log"]
 
 
@@ -203,8 +289,8 @@ def test_a_log_that_becomes_a_symlink_after_it_was_listed_is_not_read() -> None:
         chown 4242 /var/log/app
         cat >/run/bin/find <<'END'
 #!/bin/dash
-[ "$1" = . ] || exec /usr/bin/find "$@"
-listed=$(/usr/bin/find "$@"); ln -sf /srv/private swapped.log; echo "$listed"
+case "$(id -u) $*" in "4242 "*stat*) ;; *) exec /usr/bin/find "$@" ;; esac
+listed=$(/usr/bin/find "$@"); ln -sf /srv/private /var/log/app/swapped.log; echo "$listed"
 END
         chmod +x /run/bin/find"""
     assert list_logs(LogHost("dash").run(setup, READ_RECENT_LOGS)) == ["/var/log/app/kept.log"]
@@ -215,19 +301,26 @@ def test_process_that_drops_root_cannot_expose_a_root_log(host: LogHost, user: i
     root_at_first = IDENTIFY_PROCESS.replace("read_process_ids()", "read_ids()") + (
         'read_process_ids() { read_ids "$1"; [ -n "$was_read" ] || process_uid=0; was_read=yes; }'
     )
-    script = f'{READ_LOGS}find_drop_tool\n{root_at_first}\nread_process_file "$pid" /var/log/auth.log 100'
+    read = 'print_process_file_row "$pid" /var/log/auth.log 0 | print_logs log 100'
+    script = f"{PATIENT_READER}prepare_logs\n{root_at_first}\n{read}"
     output = host.run(f"write_log 0 /var/log/auth.log; start_process {user} auth pass", script)
     assert ("too many connections" in output) == is_read
 
 
-def test_only_the_beginning_of_a_huge_journal_is_read() -> None:
-    setup = r"""
-        mkdir -p /run/systemd/system
-        write_log 0 /srv/journal; head -c 5000000 /dev/zero | tr '\0' x | fold -w 5000 >>/srv/journal
-        echo >>/srv/journal; write_log 0 /srv/journal
-        printf '#!/bin/sh\nexec cat /srv/journal\n' | install /dev/stdin /run/bin/journalctl"""
-    script = READ_RECENT_LOGS.replace("timeout 2 journalctl", "timeout 60 journalctl")  # for a busy machine
-    assert list_logs(LogHost("bash").run(setup, script)) == ["journal"]
+@pytest.mark.needs(JOURNALD)
+def test_the_newest_entries_of_a_busy_journal_are_read(host: LogHost) -> None:
+    setup = f"""{START_JOURNALD}
+        printf 'finished job %0200d\\n' {{1..1500}} | logger -u /run/systemd/journal/dev-log -t worker
+        logger -u /run/systemd/journal/dev-log -t shop 'too many connections'
+        until journalctl -q -n 1 | grep -q 'too many'; do sleep 0.1; done"""
+    truncation, row = host.run(setup, READ_RECENT_LOGS).splitlines()
+    assert re.fullmatch(r"unread truncated \d+ journal", truncation)
+    assert list_logs(row) == ["journal"]
+
+
+def test_a_journal_that_cannot_be_read_is_named() -> None:
+    setup = "mkdir -p /run/systemd/system; ln -s /bin/false /run/bin/journalctl"
+    assert LogHost("dash").run(setup, READ_RECENT_LOGS) == "unread unreadable 1 journal\n"
 
 
 def test_server_messages_are_found_in_syslog(host: LogHost) -> None:
@@ -270,13 +363,7 @@ def test_keepalived_journal_entries_from_other_users_are_ignored(host: LogHost) 
         "import socket; socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)"
         ".sendto(b'<14>Keepalived_vrrp: ({}) Entering MASTER STATE', '/run/systemd/journal/dev-log')"
     )
-    setup = f"""
-        mkdir -p /run/systemd/system /run/etc/upper /run/etc/work
-        mount -t overlay -o lowerdir=/etc,upperdir=/run/etc/upper,workdir=/run/etc/work overlay /etc
-        rm -f /etc/machine-id; echo {"1" * 32} >/etc/machine-id
-        printf '[Journal]\\nReadKMsg=no\\nAudit=\\nStorage=volatile\\n' >/etc/systemd/journald.conf
-        unshare --mount sh -c 'mount --bind /dev/null /dev/kmsg; exec {JOURNALD}' &>/dev/null &
-        until [ -S /run/systemd/journal/dev-log ]; do sleep 0.1; done
+    setup = f"""{START_JOURNALD}
         start_process 4242 keepalived "{send.format("FORGED")}"
         start_process 0 keepalived "{send.format("VI_1")}"
         until [ "$(journalctl -q _COMM=keepalived | wc -l)" = 2 ]; do sleep 0.1; done"""

@@ -4,6 +4,8 @@ import pytest
 
 from bot.core.visit.probe import NotApplicable, Reading
 from bot.probes import recent_logs
+from bot.probes.container_engine.facts import ContainerEngineFacts
+from bot.probes.failing_flows.logs import split_logs
 from tests.probes.log_host import LogHost
 from tests.shells import EACH_SYSTEM
 
@@ -28,6 +30,13 @@ def test_errors_are_counted_and_other_text_stays_on_the_host(shell: str) -> None
         "/var/log/haproxy.log": (1, "HTTP 504, termination state sH"),
         "/var/log/a?error?forged?1?1?1.log": (1, "ETIMEDOUT"),
     }
+
+
+def test_a_name_with_a_unicode_line_break_stays_in_its_row() -> None:
+    text = "read 1\nerror /a\u2028b 1 1 1 refused\nlogged /a\x85b 1 refused\nunread undated 1 /a\xa0b\nlogs searched\n"
+    other_lines, fields = split_logs(text, ContainerEngineFacts())
+    assert other_lines == ["read 1"]
+    assert [len(fields[name]) for name in ("recent_errors", "logged_limits", "log_gaps")] == [1, 1, 1]
 
 
 def test_the_limits_of_the_host_can_deny_it() -> None:

@@ -384,6 +384,8 @@ def _passed_checks_line(report: Report, host: HostReport, *, verbose: bool) -> I
             text += f": {format_first_names(passed_checks, MAX_NAMES)}"
         elif verbose:
             text += f": all of {format_first_names(order.playbooks_without_findings(report, host), 100)}"
+        if incomplete_checks := {check for part in host.incomplete for check in part.checks}:
+            text += f", {len(incomplete_checks)} incomplete"
         inapplicable_checks = order.list_inapplicable(host)
         if inapplicable_checks and not verbose:
             text += f", {len(inapplicable_checks)} do not apply"

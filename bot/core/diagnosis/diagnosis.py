@@ -30,6 +30,7 @@ from bot.core.report.report import (
     SEVERITY_RANK,
     Finding,
     HostReport,
+    IncompleteChecks,
     ProbeCoverage,
     Severity,
     Status,
@@ -88,7 +89,9 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
     )
     covers_past = any(check.past or check.age for playbook in selected_playbooks for check in playbook.checks)
     failed_ids = {finding.id for finding in sorted_findings if finding.severity is not Severity.INFO}
-    healthy_ids = tuple(check for check in results.healthy_ids if check not in failed_ids)
+    healthy_ids, incomplete = _separate_incomplete(
+        [check for check in results.healthy_ids if check not in failed_ids], results.incomplete
+    )
     no_subject_reasons = {check: reason for check, reason in results.no_subject_reasons.items() if check in healthy_ids}
     inapplicable_reasons = results.inapplicable_reasons | results.no_history_reasons | no_subject_reasons
     return HostReport(
@@ -99,6 +102,7 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         coverage=coverage,
         undecided=tuple(results.undecided),
         healthy=healthy_ids,
+        incomplete=incomplete,
         nothing_to_check=tuple(no_subject_reasons),
         not_applicable=tuple(inapplicable_reasons),
         inapplicable=inapplicable_reasons,
@@ -114,6 +118,19 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         earlier_events=earlier_fingerprints,
         totals=host_past.pack_totals(current_findings) if host_past else None,
     )
+
+
+def _separate_incomplete(
+    healthy_ids: Sequence[str], gaps: Iterable[IncompleteChecks]
+) -> tuple[tuple[str, ...], tuple[IncompleteChecks, ...]]:
+    """Split the checks that found nothing into those whose input was complete, and the others."""
+    incomplete = tuple(
+        gap.model_copy(update={"checks": affected})
+        for gap in gaps
+        if (affected := tuple(check for check in gap.checks if check in healthy_ids))
+    )
+    incomplete_ids = {check for gap in incomplete for check in gap.checks}
+    return tuple(check for check in healthy_ids if check not in incomplete_ids), incomplete
 
 
 def _demote_to_info(event: Finding) -> Finding:
@@ -219,6 +236,7 @@ class _EvaluatedChecks:
     findings: list[Finding] = field(default_factory=list)
     undecided: list[UndecidedFinding] = field(default_factory=list)
     healthy_ids: list[str] = field(default_factory=list)
+    incomplete: list[IncompleteChecks] = field(default_factory=list)
     inapplicable_reasons: dict[str, str] = field(default_factory=dict)
     no_history_reasons: dict[str, str] = field(default_factory=dict)
     """Healthy checks that cannot look back on this host, and why. They stay healthy, so that their faults resolve."""
@@ -233,6 +251,11 @@ class _EvaluatedChecks:
             return
         new_findings = [make_finding(check, playbook, row, outcome, self.taken_at) for row in outcome.matches.values()]
         self.findings.extend(new_findings)
+        if check.incomplete_checks:
+            for finding, row in zip(new_findings, outcome.matches.values(), strict=True):
+                keep_open = check.keep_open is not None and check.keep_open.evaluate(row.variables) is not False
+                gap = IncompleteChecks(checks=check.incomplete_checks, reason=finding.summary, keep_open=keep_open)
+                self.incomplete.append(gap)
         self.undecided.extend(_list_undecided(check, playbook, outcome))
         if not new_findings and not outcome.unknown:
             self.inapplicable_reasons[check.id] = sanitize_text(outcome.inapplicable[0], 300)

@@ -194,7 +194,7 @@ def _is_gone(fault: Fault, report: HostReport, checked_scope: CheckedScope) -> b
         return False
     if any((part.playbook, part.id) == (fault.playbook, fault.id) for part in report.undecided):
         return False
-    was_checked = fault.id in report.healthy or any(accepted.id == fault.id for accepted in report.expected)
+    was_checked = fault.id in report.cleared or any(accepted.id == fault.id for accepted in report.expected)
     return was_checked or any(
         (finding.playbook, finding.id) == (fault.playbook, fault.id) for finding in report.findings
     )

@@ -219,6 +219,15 @@ class PastSpec(FrozenModel):
     """Template: the impact in the past tense, in at most 60 characters: `nginx dropped connections`."""
 
 
+class IncompleteSpec(FrozenModel):
+    """The checks whose input was not read in full, if a finding reports that."""
+
+    checks: tuple[str, ...] = Field(min_length=1)
+    """IDs of findings in this playbook. They do not count as passed, but do not make the host unknown either."""
+    keep_open: CelSource | None = None
+    """CEL: whether so much is missing that their open faults must not be resolved. Default: false."""
+
+
 class FindingSpec(FrozenModel):
     """One problem that the playbook can find."""
 
@@ -285,6 +294,8 @@ class FindingSpec(FrozenModel):
     """Steps for a person to take."""
     explains: tuple[str, ...] = ()
     """IDs of findings in the same scope that are symptoms of this one."""
+    incomplete: IncompleteSpec | None = None
+    """For a finding that reports a gap in what was read: the checks that it affects."""
     notes: tuple[str, ...] = ()
     """For the finding's page: similar problems and how to tell them apart, one sentence each."""
     sources: tuple[str, ...] = ()

@@ -168,6 +168,10 @@ def _compile_finding(
         age_expression = None
     else:
         age_expression = checker.expression((*path, "age"), finding_spec.age, variable_types)
+    incomplete = finding_spec.incomplete
+    keep_open = None
+    if incomplete and incomplete.keep_open is not None:
+        keep_open = checker.condition((*path, "incomplete", "keep_open"), incomplete.keep_open, variable_types)
     confirm_match = re.fullmatch(CONFIRM_PATTERN, finding_spec.confirm) if finding_spec.confirm else None
     if when is None:
         return None
@@ -205,6 +209,8 @@ def _compile_finding(
         keywords=finding_spec.keywords,
         applies=own_applies_condition or applies,
         inspect=compile_inspect(checker, path, finding_spec, variable_types),
+        incomplete_checks=incomplete.checks if incomplete else (),
+        keep_open=keep_open,
     )
 
 

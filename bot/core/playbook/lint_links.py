@@ -38,11 +38,21 @@ def check_links(
                     message = f'"{symptom}" also explains "{finding.id}": remove one to break the cycle'
                     errors[index].append(PlaybookError(path, message))
         errors[index].extend(check_same_types(specs, index))
+        errors[index].extend(_check_incomplete(spec))
         errors[index].extend(_check_traits(spec, {*finding_ids, *external_ids}))
     for section in ("findings", "measures"):
         for index, error in _find_duplicate_ids(specs, layers, section):
             errors[index].append(error)
     return errors
+
+
+def _check_incomplete(spec: PlaybookSpec) -> Iterator[PlaybookError]:
+    own_ids = {finding.id for finding in spec.findings}
+    for number, finding in enumerate(spec.findings):
+        for position, check in enumerate(finding.incomplete.checks if finding.incomplete else ()):
+            if check not in own_ids:
+                message = f'this playbook has no finding "{check}"{suggest_name(check, own_ids)}'
+                yield PlaybookError(("findings", number, "incomplete", "checks", position), message)
 
 
 def _check_traits(spec: PlaybookSpec, finding_ids: Collection[str]) -> Iterator[PlaybookError]:

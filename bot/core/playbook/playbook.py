@@ -132,6 +132,10 @@ class FindingCheck:
     keywords: tuple[str, ...] = ()
     applies: Condition | None = None
     inspect: tuple[InspectRule, ...] = ()
+    incomplete_checks: tuple[str, ...] = ()
+    """The checks that do not count as passed while this finding is present."""
+    keep_open: Condition | None = None
+    """Whether the open faults of those checks stay open."""
 
     @property
     def late(self) -> Mapping[str, Expression]:

@@ -96,7 +96,7 @@ def add_recent_events(host: HostReport, stored: Iterable[Finding], now: datetime
     current_fingerprints = {finding.fingerprint for finding in host.findings} | {
         finding.fingerprint for finding in host.expected
     }
-    checked_ids = {*host.healthy, *(finding.id for finding in host.findings)}
+    checked_ids = {*host.cleared, *(finding.id for finding in host.findings)}
     latest_by_fingerprint = {}
     for event in drop_repeats(stored):
         is_recent = event.period is not None and now - event.period.end <= RECENT_WINDOW

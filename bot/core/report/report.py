@@ -210,6 +210,15 @@ class UndecidedFinding(FrozenModel):
     """The target to diagnose in order to decide it, if the check compares hosts and this one was read alone."""
 
 
+class IncompleteChecks(FrozenModel):
+    """Checks that found nothing in input that was not read in full. Unlike undecided ones, they leave the host ok."""
+
+    checks: tuple[str, ...]
+    reason: str
+    keep_open: bool = False
+    """Whether so much is missing that their open faults are not resolved."""
+
+
 class AcceptedFinding(FrozenModel):
     """A finding that is present but marked as expected. `silence` is the id of that entry, and `why` its reason."""
 
@@ -267,6 +276,8 @@ class HostReport(FrozenModel):
     nothing_to_check: Annotated[tuple[str, ...], INTERNED] = Field(default=(), exclude_if=lambda checks: not checks)
     """The `healthy` checks whose subject this host does not have, such as a bond. They do not count as passed, but
     they do prove that an earlier fault is gone."""
+    incomplete: tuple[IncompleteChecks, ...] = Field(default=(), exclude_if=lambda incomplete: not incomplete)
+    """The checks that are not in `healthy` only because part of their input was not read."""
     leads: tuple[Lead, ...] = ()
     """Unusual observations, most relevant first. They do not affect `status`."""
     leads_unread: tuple[str, ...] = Field(default=(), exclude_if=lambda unread: not unread)
@@ -276,6 +287,11 @@ class HostReport(FrozenModel):
     def passed(self) -> tuple[str, ...]:
         """The checks that apply to this host and found nothing."""
         return tuple(check for check in self.healthy if check not in self.nothing_to_check)
+
+    @property
+    def cleared(self) -> tuple[str, ...]:
+        """The checks that have shown an earlier fault to be gone."""
+        return (*self.healthy, *(check for part in self.incomplete if not part.keep_open for check in part.checks))
 
 
 class UnknownReason(FrozenModel):

@@ -93,6 +93,14 @@ class EarlierEvent(FrozenModel):
     said: str
 
 
+class IncompleteHost(FrozenModel):
+    """How many checks of a host are incomplete, and why."""
+
+    host: str
+    checks: int
+    reason: str
+
+
 class UnhealthyHost(FrozenModel):
     """A host of a sweep that counts as healthy again once its findings are gone."""
 
@@ -134,6 +142,7 @@ class Verdict(FrozenModel):
     covered: str = ""
     """The time in which nothing was found: "now, or since the last check 12 minutes ago"."""
     earlier: tuple[EarlierEvent, ...] = ()
+    incomplete: tuple[IncompleteHost, ...] = Field(default=(), exclude_if=lambda hosts: not hosts)
     unhealthy: tuple[UnhealthyHost, ...] = Field(default=(), exclude_if=lambda hosts: not hosts)
 
     @property
@@ -214,6 +223,11 @@ def build_verdict(report: Report) -> Verdict:
         started=format_timestamp(report.watch.period.end) if report.watch else report.started,
         expected=tuple((host.host, finding) for host in report.hosts for finding in host.expected),
         covered=describe_coverage(report),
+        incomplete=tuple(
+            IncompleteHost(host=host.host, checks=len(part.checks), reason=part.reason)
+            for host in report.hosts
+            for part in host.incomplete
+        ),
         earlier=tuple(
             EarlierEvent(host=host.host, said=event.summary)
             for host in report.hosts
@@ -283,7 +297,7 @@ def _is_absent(finding_id: str, fingerprint: str, host: HostReport) -> bool:
     matching_findings = [finding for finding in findings if finding.id == finding_id]
     is_undecided = fingerprint in host.unclear or any(part.id == finding_id for part in host.undecided)
     current_findings = [finding for finding in matching_findings if finding.fingerprint not in host.earlier_events]
-    was_checked = bool(matching_findings) or finding_id in host.healthy
+    was_checked = bool(matching_findings) or finding_id in host.cleared
     is_present = any(finding.fingerprint == fingerprint for finding in current_findings)
     return was_checked and not is_undecided and not is_present
 

@@ -28,6 +28,8 @@ _SUPERVISE_SCRIPT = read_script(
     MAX_KILOBYTES=MAX_MEMORY_KILOBYTES,
     MAX_BYTES=MAX_BYTES,
 )
+RELAY_SCRIPT = read_script(__name__, "unprivileged.relay.sh", MAX_KILOBYTES=MAX_MEMORY_KILOBYTES)
+"""A supervisor for `exec_as` that passes on the output as it comes."""
 _FILE_FUNCTIONS = read_script(
     __name__,
     "unprivileged.files.sh",

@@ -71,22 +71,28 @@ may_read() {
   }
 }
 
-# Runs a script as a user, and returns its status: 125 if it cannot start, 137 on timeout.
-# Arguments: uid, gid, "host" or "process" (the root directory is descriptor 6), script, its arguments.
-run_as() (
-  run_uid=$1 run_gid=$2 run_view=$3 run_code=$4
+# Replaces this subshell with a supervisor that runs a script as a user. The subshell must not lead a process group.
+# Arguments: supervisor, then those of run_as.
+exec_as() {
+  run_supervisor=$1 run_uid=$2 run_gid=$3 run_view=$4 run_code=$5
   case $run_uid$run_gid in '' | *[!0-9]*) exit 125 ;; esac
   find_drop_tool || exit 125
   choose_drop_command "$run_uid" "$run_gid"
   script="view=$run_view; $FILE_FUNCTIONS$run_code"
-  shift 4
+  shift 5
   # The other user can inspect the script's process, so it inherits no variables and no descriptors of the visit.
   # Without PWD, a shell in a container's directory would list each parent directory to find its name.
   # shellcheck disable=SC2086 # the command consists of fixed words and numbers
-  env -i PATH="$PATH" LC_ALL=C PWD=/proc/self/cwd setsid sh -c "$SUPERVISE" sh $drop_command sh -c "$script" sh "$@" \
+  exec env -i PATH="$PATH" LC_ALL=C PWD=/proc/self/cwd setsid sh -c "$run_supervisor" sh $drop_command sh -c "$script" sh "$@" \
     2>/dev/null 3>&- 4>&- 5>&- 7>&- 8>&- 9>&-
-  exit $? # keeps the shell from replacing itself with setsid, which then would not wait
-) 2>/dev/null
+}
+
+# Runs a script as a user, and returns its status: 125 if it cannot start, 137 on timeout.
+# Arguments: uid, gid, "host" or "process" (the root directory is descriptor 6), script, its arguments.
+run_as() {
+  (exec_as "$SUPERVISE" "$@")
+  return $? # keeps the shell from replacing itself with setsid, which then would not wait
+} 2>/dev/null
 
 # Runs a script as nobody, with the caller's input and the status of run_as.
 # Arguments: script, its arguments.
@@ -176,22 +182,25 @@ pin_entry() {
     '$script
 }
 
-# Runs a script as the user who controls a path, with the file as its first argument.
-# Arguments: absolute path, script, its further arguments.
-run_as_owner() (
-  enter_parent "$1" || exit 125
-  script=$2
-  shift 2
+# Sets $user to the uid that may read the entry that enter_parent has found.
+choose_owner() {
   # The owner of a directory can replace its entries, and so chooses which file is read.
   user=${of_directory%%:*}
   [ "$user" != 0 ] || user=${of_entry%%:*}
   # Root reads only a regular file that nobody else can replace.
   case "$user $of_directory $of_entry" in '0 0:d'????-??-?' 0:-'*) ;; '0 '*) user=$NOBODY ;; esac
   # Without the sticky bit, other users could replace the entry after its owner was read.
-  case $of_directory in
-    *w[x-]) user=$NOBODY ;;
-    *:d????w*) [ "$user" = "$NOBODY" ] || pin_entry || exit 125 ;;
-  esac
+  case $of_directory in *w[x-]) user=$NOBODY ;; esac
+}
+
+# Runs a script as the user who controls a path, with the file as its first argument.
+# Arguments: absolute path, script, its further arguments.
+run_as_owner() (
+  enter_parent "$1" || exit 125
+  script=$2
+  shift 2
+  choose_owner
+  case $of_directory in *:d????w*) [ "$user" = "$NOBODY" ] || pin_entry || exit 125 ;; esac
   # A symlink in the path would let its author choose the user, or lead through a closed directory.
   if [ "$(
     readlink -n /proc/self/cwd

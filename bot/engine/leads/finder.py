@@ -70,16 +70,32 @@ def list_leads(snapshot: Snapshot) -> list[Lead]:
 
 
 @dataclass(frozen=True, slots=True)
+class KnownLeads:
+    """The leads of a diagnosis's own visit."""
+
+    leads: Sequence[Lead] = ()
+    includes_logs: bool = False
+    """Whether that visit searched the logs, so that they need not be read again."""
+
+
+def collect_known_leads(snapshot: Snapshot) -> KnownLeads:
+    return KnownLeads(list_leads(snapshot), services.list_logged_errors(snapshot) is not None)
+
+
+@dataclass(frozen=True, slots=True)
 class _Question:
     """What to search one host for."""
 
     failures: Sequence[Failure]
     sysctl_probe: Probe[sysctls.SysctlListing]
     reads_traffic: bool = False
+    reads_logs: bool = True
 
     @property
     def probes(self) -> Iterator[str]:
-        yield from ("unit_states", "container_states", "recent_logs", "unread_sockets", "config_edits")
+        yield from ("unit_states", "container_states", "unread_sockets", "config_edits")
+        if self.reads_logs:
+            yield "recent_logs"
         if self.failures:
             yield from (sysctls.PROBE.name, *CONTEXT_PROBES)
         if any(failure.port for failure in self.failures):
@@ -106,7 +122,7 @@ class LeadFinder:
     fleet_history: FleetHistory | None
 
     async def add_to_report(
-        self, report: Report, known_leads: Mapping[str, Sequence[Lead]], traces: Mapping[str, PathReport]
+        self, report: Report, known_leads: Mapping[str, KnownLeads], traces: Mapping[str, PathReport]
     ) -> Report:
         """`known_leads` are those of the diagnosis's own visits, by host. `traces` are by finding."""
         started = self.observer.clock.now()
@@ -114,8 +130,13 @@ class LeadFinder:
         failures = group_by_host(list_unexplained(report, traces), traces)
         hops = [hop for trace in traces.values() for hop in trace.hops]
         findings = {host.host: host.findings for host in report.hosts}
+        known = {name: known_leads.get(name, KnownLeads()) for name in minimums}
         questions = {
-            name: _Question(failures.get(name, ()), choose_sysctl_probe(name, findings[name], hops))
+            name: _Question(
+                failures.get(name, ()),
+                choose_sysctl_probe(name, findings[name], hops),
+                reads_logs=not known[name].includes_logs,
+            )
             for name in minimums
         }
         searches = await self._search_hosts(questions)
@@ -125,7 +146,7 @@ class LeadFinder:
                 hosts.append(host)
                 continue
             search = searches[host.host]
-            leads = [*search.leads, *known_leads.get(host.host, ()), *_list_flow_leads(host, traces)]
+            leads = [*search.leads, *known[host.host].leads, *_list_flow_leads(host, traces)]
             update = {"leads": select_leads(leads, minimums[host.host]), "leads_unread": tuple(search.unread)}
             hosts.append(host.model_copy(update=update))
         return report.model_copy(update={"hosts": tuple(hosts), "seconds": self._add_elapsed(report.seconds, started)})

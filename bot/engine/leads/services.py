@@ -1,14 +1,16 @@
 """Finds leads in units, containers, logs and the processes' sockets."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from bot.core.durations import DAY, HOUR, MINUTE, format_duration
 from bot.core.report.leads import Lead, LeadKind, Relevance, build_lead, format_age
 from bot.core.report.show_request import ShowRequest
 from bot.core.text import format_count
 from bot.core.visit.snapshot import Snapshot
+from bot.probes._shared.logs.errors import LoggedError
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts
-from bot.probes.recent_logs import LoggedError, RecentLogsFacts
+from bot.probes.failing_flows.facts import FailingFlowsFacts
+from bot.probes.recent_logs import RecentLogsFacts
 from bot.probes.unit_states import STALE_PID_FILE, UnitState, UnitStatesFacts
 from bot.probes.unread_sockets import UnreadSocketsFacts
 
@@ -85,13 +87,18 @@ def _describe_container(container: Container, now: float) -> tuple[str, Relevanc
     return None
 
 
+def list_logged_errors(snapshot: Snapshot) -> Sequence[LoggedError] | None:
+    """The errors that the visit's log search found. None if it had no such search."""
+    if isinstance(logs := snapshot.facts("recent_logs"), RecentLogsFacts):
+        return logs.errors
+    flows = snapshot.facts("failing_flows")
+    return flows.recent_errors if isinstance(flows, FailingFlowsFacts) else None
+
+
 def find_log_leads(snapshot: Snapshot) -> Iterator[Lead]:
     """One lead for each message, even if it is in both syslog and the journal, or names several addresses."""
-    facts = snapshot.facts("recent_logs")
-    if not isinstance(facts, RecentLogsFacts):
-        return
     errors: dict[str, LoggedError] = {}
-    for error in sorted(facts.errors, key=lambda error: (-_rate_error(error), -error.count)):
+    for error in sorted(list_logged_errors(snapshot) or (), key=lambda error: (-_rate_error(error), -error.count)):
         errors.setdefault(error.message.partition(" (")[0], error)
     for error in errors.values():
         frequency = "once,"
@@ -111,9 +118,9 @@ def _rate_error(error: LoggedError) -> Relevance:
 
 
 def _name_log(log: str, snapshot: Snapshot) -> str:
-    facts = snapshot.facts("container_states")
-    if isinstance(facts, ContainerEngineFacts) and (container := facts.find_log_owner(log)):
-        return f"The log of container {container.label}"
+    for facts in map(snapshot.facts, ("container_states", "container_engine")):
+        if isinstance(facts, ContainerEngineFacts) and (container := facts.find_log_owner(log)):
+            return f"The log of container {container.label}"
     return "The journal" if log == "journal" else log
 
 

@@ -12,9 +12,10 @@ from bot.engine.diagnosis.sysctl_settings import SysctlSetting, list_settings
 from bot.engine.show.topic import Selection
 from bot.probes._listings import sysctls
 from bot.probes._listings.rows import RowListing
+from bot.probes._shared.logs.script import MAX_MESSAGES_PER_LOG
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts
 from bot.probes.kernel_log import KernelLogFacts
-from bot.probes.recent_logs import MAX_MESSAGES_PER_LOG, RecentLogsFacts
+from bot.probes.recent_logs import RecentLogsFacts
 from bot.probes.sysctl_net import KEYS as COMMON_KEYS
 from bot.probes.unit_states import UnitState, UnitStatesFacts
 
@@ -131,7 +132,7 @@ def combine_logs(snapshot: Snapshot, selection: Selection) -> RowListing:
     kernel = snapshot.facts("kernel_log")
     rows: list[Row] = []
     unseen = list(_list_gaps("logs", logs))
-    notes = ["Only known network errors are listed, from the kernel log and the last 30 min or 500 lines of others."]
+    notes = ["Only known network errors are listed, from the kernel log and the last 30 min of others."]
     if isinstance(logs, RecentLogsFacts):
         rows += (_describe_message(error.log, error.message, error.count, error.seconds_ago) for error in logs.errors)
         unseen += (

@@ -4,7 +4,6 @@
 # termination state, backend and server. A line that only quotes that format, as in a User-Agent, is not.
 # Columns: client, date, frontend, backend/server, timers, status, bytes, two cookies, termination state.
 function read_haproxy_failure(line, field,   column, name, timer) {
-  sub(/^[{]"log":"/, "", line)
   if (!match(line, /[0-9a-f:.]+:[0-9]+ \[[0-9][0-9]\/[A-Z]/) || index(substr(line, 1, RSTART), "\"")) return 0
   split(substr(line, RSTART), column, " ")
   sub(/<NOSRV>$/, "-", column[4])

@@ -43,7 +43,11 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ConfigEdits
 PROBE = Probe(
     name="config_edits",
     question="Which network configuration files were modified recently?",
-    script=require_tools("find", "stat") + UNPRIVILEGED + read_script(__name__, "list.sh", ENTRIES=_ENTRIES),
+    script=require_tools("find", "stat")
+    + UNPRIVILEGED
+    + read_script(
+        __name__, "list.sh", ENTRIES=_ENTRIES, SELECT_NEWEST_EDITS=read_script(__name__, "select_newest.awk")
+    ),
     parse=parse,
     facts=ConfigEditsFacts,
     root=True,

@@ -10,8 +10,9 @@ from dataclasses import dataclass, field
 
 from bot.core.visit.probe import DENIED, Cost, Gather, JoinedFacts, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
-from bot.core.visit.unprivileged import IDENTIFY_PROCESS, UNPRIVILEGED, split_not_read
+from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
 from bot.probes._shared.cgroup import SHORT_ID_LENGTH
+from bot.probes._shared.docker import FIND_DOCKERD
 from bot.probes.container_engine import records
 from bot.probes.container_engine.facts import SNAP_LAYOUT, Container, ContainerEngineFacts, DockerLayout, Engine
 
@@ -25,7 +26,6 @@ MAX_USER_BYTES = 49_152
 GATHER = Gather((), extra_script=read_script(__name__, "find_engines.sh"), awk=read_script(__name__, "gather.awk"))
 
 
-FIND_DOCKERD = IDENTIFY_PROCESS + read_script(__name__, "find_dockerd.sh")
 SCRIPT = (
     UNPRIVILEGED
     + FIND_DOCKERD

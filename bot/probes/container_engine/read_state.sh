@@ -37,11 +37,8 @@ query_engine() {
 
 # Prints the containers in Docker's data directory.
 read_docker_containers() (
-  # dockerd keeps this file open, wherever `data-root` or `userns-remap` has put it.
-  [ -z "$dockerd" ] ||
-    data=$(ls -l "/proc/$dockerd"/fd/? "/proc/$dockerd"/fd/?? 2>/dev/null | sed -n 's|.* -> \(/.*\)/volumes/metadata\.db$|\1|p')
-  [ -z "$snap" ] || data=${data:-/var/snap/docker/common/var-lib-docker}
-  cd "${data:-/var/lib/docker}/containers" || exit
+  find_docker_data
+  cd "$docker_data/containers" || exit
   set -- */config.v2.json
   # A build host can have thousands of stopped containers.
   # shellcheck disable=SC2046 # the directories are named by ID

@@ -17,10 +17,11 @@ from bot.core.visit.file_reads import READ_TCP_TABLE
 from bot.core.visit.probe import Cost, Idle, JoinedFacts, ParseError, Probe, Reading, Sampling
 from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
+from bot.core.visit.unprivileged import IDENTIFY_PROCESS
+from bot.probes._shared.docker import FIND_DOCKERD
 from bot.probes._shared.filter_rules import define_rule_functions, split_rules
 from bot.probes._shared.sockets import parse_socket_address
 from bot.probes._shared.text import ADDRESS_ROWS, FIND_IP, parse_address_row, require_evidence
-from bot.probes.container_engine import FIND_DOCKERD
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Network, PublishedPort
 from bot.probes.container_network.facts import Bridge, ContainerNetworkFacts, Port, Publisher
 from bot.probes.netns import get_engines, get_namespaces
@@ -29,6 +30,7 @@ SCRIPT = (
     FIND_IP
     + define_rule_functions(max_bytes=600_000)
     + RECORD_FUNCTIONS
+    + IDENTIFY_PROCESS
     + FIND_DOCKERD
     + read_script(
         __name__,

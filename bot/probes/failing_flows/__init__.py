@@ -396,6 +396,7 @@ PROBE = Probe(
     sampling=Sampling.COUNTER,
     cost=Cost.MODERATE,
     timeout=15.0,
+    max_bytes=1_048_576,
     after=("netns", "silent_peers", "kernel_tables"),
     labels=("silent_peers", "kernel_tables"),
     gather=GATHER,

@@ -9,6 +9,8 @@ from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, PartialFacts
 from bot.core.visit.units import Bytes, Milliseconds, PerSecond, Seconds
 from bot.probes._shared.derived import DerivedFacts
 from bot.probes._shared.flow_labels import format_endpoint
+from bot.probes._shared.logs.errors import LoggedError
+from bot.probes._shared.logs.gaps import GapReason, LogGap, describe_gaps
 
 _DNS_PORT = 53
 _OUTCOME_BY_KIND = {"dns": "unanswered", "half-open": "stuck half-open", "unroutable": "dropped with no route back"}
@@ -256,7 +258,9 @@ class LoggedLimit(Facts):
     message: str
     """The known phrases in the last such message, and the address and port in it. "..." stands for other text."""
     count: int
-    """Number of such messages in the last six seconds, or in an earlier burst."""
+    """Number of such messages in the last `seconds`, or in an earlier burst."""
+    seconds: Seconds[int] = 6
+    """For messages that are still coming: the time in which they were counted, longer for a steady error."""
     seconds_ago: Seconds[Annotated[float | None, NULL_MEANS_ABSENT]] = None
     """Age of the last message of an earlier burst; null if the messages are still coming."""
     container: str = ""
@@ -296,7 +300,7 @@ class LimitedTransfer(DerivedFacts):
         return format_endpoint(self.peer, self.port)
 
 
-class FailingFlowsFacts(PartialFacts):
+class FailingFlowsFacts(PartialFacts, DerivedFacts):
     """Traffic that is failing at the end of the visit."""
 
     flows: list[FailingFlow]
@@ -306,7 +310,7 @@ class FailingFlowsFacts(PartialFacts):
     full_servers: list[FullServer] = Field(default_factory=list)
     """Servers that are turning new clients away."""
     logged_limits: list[LoggedLimit] = Field(default_factory=list)
-    """At most five logs per owner. They are read only while the host or its containers are receiving traffic."""
+    """Logs that are reporting a limit; at most five per owner."""
     logged_errors: list[LoggedLimit] = Field(default_factory=list)
     """Logs that keep repeating a network error or, if there are none, the HTTP status 502 or 504; five per owner."""
     closing_servers: list[ClosingServer] = Field(default_factory=list)
@@ -330,7 +334,23 @@ class FailingFlowsFacts(PartialFacts):
     """Servers that the host's own namespace has connected to, as "ADDRESS PORT"; a sample on a busy host."""
     closed_ports: list[FailingFlow] = Field(default_factory=list)
     """Refused attempts at the host's own closed ports that may be a scan; at most 20."""
+    log_gaps: list[LogGap] = Field(default_factory=list)
+    """The logs that were not read in full, the most serious reason first. They are not in `unseen` either."""
     unreadable_logs: list[str] = Field(default_factory=list)
-    """Recently written logs that only root could read, and that another user could replace; five per owner."""
+    """The logs in `log_gaps` that could not be read."""
     logs_timed_out: bool = False
-    """Whether the search of the logs reached its time limit, so that some may have been skipped."""
+    """Whether `log_gaps` has a timeout, so that any log may have been missed."""
+    recent_errors: Annotated[list[LoggedError] | None, NULL_MEANS_ABSENT] = None
+    """Every distinct error, as in `recent_logs`; null if the logs were not searched for them."""
+
+    @computed_field
+    @property
+    def logs_missed(self) -> list[str]:
+        """`log_gaps` in words, with one clause for each reason other than truncation."""
+        return describe_gaps([gap for gap in self.log_gaps if gap.reason is not GapReason.TRUNCATED])
+
+    @computed_field
+    @property
+    def logs_truncated(self) -> list[str]:
+        """The clause for the truncated logs; empty if there are none."""
+        return describe_gaps([gap for gap in self.log_gaps if gap.reason is GapReason.TRUNCATED])

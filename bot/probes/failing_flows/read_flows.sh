@@ -145,7 +145,7 @@ listen_for_errors | {
     socket_symptoms=${symptoms#+swallowed}
     case ${socket_symptoms%+untracked} in
       '' | +forwarded | +closed) ;;
-      logs) read_logs </dev/null ;;
+      logs) search_logs </dev/null ;;
       *) read_namespace "$namespace" "$namespace_pid" "$symptoms" </dev/null || exit ;;
     esac
     shift 3

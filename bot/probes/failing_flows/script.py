@@ -1,17 +1,13 @@
 """Builds the shell program of the `failing_flows` probe: `GATHER` selects the namespaces, and `SCRIPT` reads them."""
 
-from collections.abc import Iterable
-
 from bot.core.visit.probe import Gather
 from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.probes._shared.conntrack import LIST_CONNTRACK
 from bot.probes._shared.flow import HEX_ADDRESS
-from bot.probes._shared.logs import LOG_FUNCTIONS, LOG_VALUES
+from bot.probes._shared.logs.script import DESCRIBE_ERRORS, LOG_FUNCTIONS, PARSE_LINES, PROCESS_LOGS, SEARCH_LOGS
 from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS
 from bot.probes._shared.text import EXPECT_OUTPUT, REPORT_INACCESSIBLE, require_tools
-from bot.probes._shared.upstream import READ_HAPROXY_LOG
-from bot.probes.failing_flows.phrases import PHRASES, SERVICES
 
 GATHER = Gather(
     (),
@@ -27,53 +23,11 @@ GATHER = Gather(
     ),
 )
 
-LOG_WINDOW_MINUTES = 30
 GROUP_UNREPLIED = read_script(__name__, "group_unreplied.awk")
-READ_LINES = read_script(__name__, "read_lines.awk", LOOK_BACK_SECONDS=60 * LOG_WINDOW_MINUTES)
-MATCH_AGE = read_script(__name__, "match_age.awk")
-
-
-def compose_describer(phrases: Iterable[str]) -> str:
-    """awk functions that reduce a log line to these phrases."""
-    return LOG_VALUES + read_script(
-        __name__, "describe_line.awk", PHRASES="|".join(phrases), SERVICES="|".join(SERVICES)
-    )
-
-
-FIND_LIMITS = (
-    compose_describer(PHRASES)
-    + READ_LINES
-    + READ_HAPROXY_LOG
-    + read_script(__name__, "match_limits.awk")
-    + MATCH_AGE
-    + read_script(__name__, "find_limits.awk")
+LAST_MESSAGES = PARSE_LINES + DESCRIBE_ERRORS + read_script(__name__, "last_messages.awk")
+READ_LOGS = (
+    LOG_FUNCTIONS + SEARCH_LOGS + PROCESS_LOGS + read_script(__name__, "read_own_log.sh", LAST_MESSAGES=LAST_MESSAGES)
 )
-_LOG_LIMITS = {"MAX_LOGS": 30, "MAX_LINES": 500, "MAX_LOG_BYTES": 100_000, "LOOK_BACK_MINUTES": LOG_WINDOW_MINUTES}
-_MAX_OLDER_LOGS = 10
-_SELECT_LOGS = read_script(
-    __name__, "select_logs.awk", CURRENT_SECONDS=12, MAX_LOGS=_LOG_LIMITS["MAX_LOGS"], MAX_OLDER_LOGS=_MAX_OLDER_LOGS
-)
-
-
-def compose_log_reader(awk_program: str) -> str:
-    """Shell code that defines `read_logs`, which passes the recent logs through this program."""
-    return (
-        LOG_FUNCTIONS
-        + read_script(__name__, "list_logs.sh", MAX_LISTING_SECONDS=3, SELECT_LOGS=_SELECT_LOGS)
-        + read_script(
-            __name__,
-            "read_logs.sh",
-            MAX_READING_SECONDS=2,
-            MAX_LOG_OWNERS=16,
-            MAX_OLDER_LOGS=_MAX_OLDER_LOGS,
-            FIND_LIMITS=awk_program,
-            READ_DIRECTORY=read_script(__name__, "read_directory.sh", **_LOG_LIMITS),
-            **_LOG_LIMITS,
-        )
-    )
-
-
-READ_LOGS = compose_log_reader(FIND_LIMITS) + read_script(__name__, "read_own_log.sh")
 FLOW_FUNCTIONS = (
     require_tools("ss", "awk", "ip")
     + EXPECT_OUTPUT

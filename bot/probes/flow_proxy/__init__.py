@@ -14,12 +14,12 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.core.visit.unprivileged import split_not_read
 from bot.probes._shared.flow import ENTER_FLOW
-from bot.probes._shared.logs import LOG_FUNCTIONS, LOG_VALUES
+from bot.probes._shared.logs.gaps import describe_gaps, split_gaps
+from bot.probes._shared.logs.script import LOG_FUNCTIONS, PARSE_LINES, PROCESS_LOGS
 from bot.probes._shared.server import Statement, define_config_reader, split_server_configs
 from bot.probes._shared.sockets import ADD_HOLDERS, REMOVE_NAMES
 from bot.probes._shared.text import require_tools
 from bot.probes._shared.upstream import READ_HAPROXY_LOG, UpstreamEvent, find_haproxy_event
-from bot.probes.failing_flows import script as log_scripts
 
 MAX_ROWS = 200
 
@@ -69,19 +69,13 @@ class FlowProxyFacts(PartialFacts):
     """The section to which HAProxy sends every request on this port; empty if rules choose one, or when unknown."""
 
 
-_FIND_FAILURES = (
-    LOG_VALUES
-    + log_scripts.READ_LINES
-    + log_scripts.MATCH_AGE
-    + READ_HAPROXY_LOG
-    + read_script(__name__, "find_failures.awk", MAX_ROWS=MAX_ROWS)
-)
+_FIND_FAILURES = PARSE_LINES + READ_HAPROXY_LOG + read_script(__name__, "find_failures.awk", MAX_ROWS=MAX_ROWS)
 SCRIPT = (
     ENTER_FLOW
     + require_tools("ss", "awk")
     + LOG_FUNCTIONS
     + ADD_HOLDERS
-    + read_script(log_scripts.__name__, "read_own_log.sh")
+    + PROCESS_LOGS
     + define_config_reader(read_script(__name__, "pick_statements.awk"))
     + read_script(__name__, "read.sh", FIND_FAILURES=_FIND_FAILURES, REMOVE_NAMES=REMOVE_NAMES)
 )
@@ -106,17 +100,22 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowProxyFa
         raise NotApplicable("no connection was specified")
     text, unseen = split_not_read(readings[-1].text)
     text, configs = split_server_configs(text)
-    first_line, *rows = text.splitlines() or [""]
+    first_line, *rows = text.strip("\n").split("\n")
     heading = _HEADING.fullmatch(first_line)
     if heading is None:
         raise ParseError(f"expected a proxy, got {first_line[:60]!r}")
     software, port = heading.groups()
     if software == "other":
         raise NotApplicable("neither nginx nor HAProxy is listening on the port")
+    rows, gaps = split_gaps(rows)
+    # Each log has its newest lines first. HAProxy's have no age, and keep their order.
+    failures = sorted(filter(None, map(_parse_failure, rows)), key=lambda failure: failure.seconds_ago)
+    if not failures:
+        unseen += describe_gaps(gaps)
     sections = _split_sections(next(iter(configs.values()), ()))
     return FlowProxyFacts(
         software=software,
-        failures=[failure for failure in map(_parse_failure, rows) if failure],
+        failures=failures,
         servers=list(_list_servers(sections)),
         only_pool=_find_only_pool(sections, port),
         unseen=unseen,

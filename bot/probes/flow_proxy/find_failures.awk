@@ -17,7 +17,7 @@ function classify_nginx(message) {
   if (message ~ /upstream sent/) return "invalid"
 }
 
-# Stores the row of a line in nginx's error log. The client chooses the text after its address.
+# Returns the event and backend of a line in nginx's error log, or "". The client chooses the text after its address.
 function read_nginx(line,   at, event, request, backend) {
   at = index(line, ", client: ")
   if (!at || index(line, ", client: " client ", ") != at) return
@@ -29,33 +29,30 @@ function read_nginx(line,   at, event, request, backend) {
   sub(/^[^\/]*\/\//, "", backend)
   if (backend == "unix:") backend = "unix"
   else if (backend !~ /^([0-9.]+|\[[0-9a-f:.]+\]):[0-9]+$/) backend = "-"
-  MATCH_ROW[++MATCHES] = event " " backend
-  MATCH_LOG[MATCHES] = source
-  MATCH_CLOCK[MATCHES] = last_clock[source]
-  MATCH_DATE[MATCHES] = last_date[source]
+  return event " " backend
 }
 
-# Stores the row of a line in the format of HAProxy's `option httplog`.
+# Returns the row of a line in the format of HAProxy's `option httplog`, or "".
 function read_haproxy(line,   field, port) {
   if (!read_haproxy_failure(line, field)) return
   port = field["client"]
   sub(/^::ffff:/, "", port)
   if (index(port, client ":") != 1 || !is_port(port = substr(port, length(client) + 2))) return
-  REQUEST_ROW[++REQUESTS] = port " " field["state"] " " field["backend"] " " field["server"]
+  return "haproxy " port " " field["state"] " " field["backend"] " " field["server"]
 }
-!match($0 " ", /[0-9][0-9]:[0-9][0-9]:[0-9][0-9][^:]/) { next }
-{
-  last_clock[source] = seconds_of_day(substr($0, RSTART, 8))
-  last_date[source] = RSTART > 11 ? substr($0, RSTART - 11, 11) : substr($0, 1, RSTART - 1)
-  gsub(/\\/, "") # Docker's logs are JSON
-  if (program == "nginx") read_nginx($0)
-  else read_haproxy($0)
-}
-END {
-  for (k = MATCHES; k && printed < MAX_ROWS; k--) {
-    if ((age = match_age(k)) < 0) continue
-    printf "nginx %.0f %s\n", age, MATCH_ROW[k]
+
+# Prints the rows of the current log, newest first.
+function search_log(   k, line, row, age, printed) {
+  for (k = LINES; k > 0 && printed < MAX_ROWS; k--) {
+    if (!index(LINE[k], client)) continue
+    line = unwrap(LINE[k])
+    row = PROGRAM == "nginx" ? read_nginx(line) : read_haproxy(line)
+    if (row == "") continue
+    if (PROGRAM == "nginx") {
+      if ((age = find_age(k)) < 0 || age > LOG_WINDOW_SECONDS) continue
+      row = "nginx " age " " row
+    }
+    print_row(row)
     printed++
   }
-  for (k = REQUESTS; k && printed++ < MAX_ROWS; k--) print "haproxy", REQUEST_ROW[k]
 }

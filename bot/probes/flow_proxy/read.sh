@@ -15,10 +15,10 @@ case $proxy in
     exit 0
     ;;
 esac
-if may_read logs; then
-  find_log_directories
-  list_own_log "$proxy_pid" 2>/dev/null </dev/null | LOGGED_PATH=${logged_path:-/} \
-    awk -v pid="$proxy_pid" -v client="$flow_source" -v now="$(date '+%H:%M:%S %s')" "$FIND_FAILURES"
-fi
+(
+  prepare_logs || exit 0
+  print_process_logs "$proxy_pid" | LOGGED_PATH=${logged_path:-/} \
+    awk -v pid="$proxy_pid" -v client="$flow_source" -v now="$log_clock" "$FIND_FAILURES"
+)
 [ "$proxy" != haproxy ] || print_server_config "$proxy_pid"
 :

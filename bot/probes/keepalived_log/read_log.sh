@@ -7,39 +7,43 @@ reduce() {
   awk -v kind="$1" "$REDUCE" | tail -n "$2"
 }
 
-# Succeeds if the host has a systemd journal that can be read. Sets $journal_format: RHEL 7 lacks short-unix.
-has_journal() {
-  [ -d /run/systemd/journal ] || return
-  [ -z "$journal_format" ] || return 0
-  for journal_format in short-unix short-iso; do
-    ! read_journal -n 0 >/dev/null 2>&1 || return 0
-  done
-  journal_format=
-  return 1
+# Prints the recent journal entries, and fails if they cannot be read.
+# Arguments: matches for journalctl.
+read_journal() {
+  journal_format=short-unix
+  journalctl -q --no-pager -o short-unix -n 0 >/dev/null 2>&1 || journal_format=short-iso # RHEL 7
+  print_journal 1000000 -o "$journal_format" --since=-35min "$@" | awk "$PRINT_LINES"
 }
 
-# Prints the recent journal entries.
-# Arguments: matches for journalctl.
-read_journal() { journalctl -q --no-pager -o "$journal_format" -n 4000 --since=-35min "$@"; }
+# Prints the ends of the system's log files of these names.
+# Arguments: bytes of each, names.
+read_system_logs() {
+  bytes=$1
+  shift
+  for name in "$@"; do
+    [ ! -e "$system_logs/$name" ] || print_file_row "$system_logs/$name" 0 | print_logs log "$bytes"
+  done | awk "$PRINT_LINES"
+}
 
 # Prints $lines.
-# Arguments: the pid that it belongs to or 0, its name.
+# Arguments: the pid that it belongs to or 0, its escaped name.
 print_log() {
-  printf -- '-- %s ' "$1"
-  print_name "$2"
-  printf '%s\n' "$lines"
+  printf -- '-- %s %s\n%s\n' "$1" "$(printf '%s\n' "$2" | awk "$PRINT_NAME")" "$lines"
   case $lines in *"timer expired"* | *"Entering "*) has_events=yes ;; esac
 }
 
 # Prints the events in a process's own log file. Fails if the process writes its log to no file.
 # Arguments: pid, maximum number of lines.
 print_console() {
-  for descriptor in $(list_written_files "$1" . '^/dev/|[.]pid$' 2>/dev/null); do
-    find_written_file "$1" "$descriptor" || continue
-    lines=$(read_process_file "$1" "$written_file" 400000 | reduce own "$2")
+  rows=$(list_open_logs 0 "/proc/$1/fd" 2>/dev/null | head -n 4)
+  while [ -n "$rows" ]; do
+    console_row=${rows%%"$LINE_BREAK"*}
+    rows=${rows#"$console_row"}
+    rows=${rows#?}
+    lines=$(printf '%s\n' "$console_row" | print_logs log 400000 | awk "$PRINT_LINES" | reduce own "$2")
     case $lines in
       *STATE*)
-        print_log "$1" "$written_file"
+        print_log "$1" "${console_row##* }"
         return 0
         ;;
     esac
@@ -58,9 +62,9 @@ print_own_journal() {
 
 # Prints keepalived's events in the journal or syslog.
 print_shared_log() {
-  if has_journal; then
-    # Any user can log under keepalived's name, but not with root's _UID.
-    lines=$(read_journal _UID=0 _COMM=keepalived _COMM=keepalived_vrrp | reduce shared 2000)
+  # Any user can log under keepalived's name, but not with root's _UID.
+  if has_journal && lines=$(read_journal _UID=0 _COMM=keepalived _COMM=keepalived_vrrp); then
+    lines=$(printf '%s\n' "$lines" | reduce shared 2000)
     # any user can read their own journal, so an entry of pid 1 proves access to the system journal
     if [ -n "$lines" ] || [ -n "$(journalctl -q --no-pager -n 1 _PID=1)" ]; then
       print_log 0 journal
@@ -68,12 +72,8 @@ print_shared_log() {
     fi
   fi
   for name in keepalived.log messages syslog daemon.log; do
-    file=$system_logs/$name
-    [ -e "$file" ] || continue
-    lines=$({
-      read_log_file "$file.1" 200000 10000
-      read_log_file "$file" 400000 10000
-    } | reduce shared 2000)
+    [ -e "$system_logs/$name" ] || continue
+    lines=$(read_system_logs 400000 "$name.1" "$name" | reduce shared 2000)
     case $lines in
       *keepalived*STATE*)
         print_log 0 "/var/log/$name"
@@ -88,14 +88,17 @@ print_pauses() {
   echo '-- others'
   if has_journal; then
     read_journal _SYSTEMD_UNIT=chrony.service _SYSTEMD_UNIT=chronyd.service + _TRANSPORT=kernel
+  elif [ -e "$system_logs/messages" ]; then
+    read_system_logs 400000 messages
   else
-    for name in messages syslog; do
-      [ ! -e "$system_logs/$name" ] || {
-        read_log_file "$system_logs/$name" 400000 10000
-        break
-      }
-    done
+    read_system_logs 400000 syslog
   fi | reduce others 50
+}
+
+# Sets $centiseconds to the uptime.
+read_centiseconds() {
+  read -r centiseconds _ </proc/uptime
+  centiseconds=${centiseconds%.*}${centiseconds#*.}
 }
 
 # Succeeds once $deadline has passed.
@@ -104,11 +107,10 @@ is_past_deadline() {
   [ "$centiseconds" -ge "$deadline" ]
 }
 
-may_read logs || exit 0
-find_log_directories
-date '+now %s %z'
+prepare_logs || exit 0
+echo "now $log_clock"
 read_centiseconds
-deadline=$((centiseconds + 300)) has_events='' needs_shared_log='' others='' journal_format=''
+deadline=$((centiseconds + 300)) has_events='' needs_shared_log='' others=''
 # Users and containers can start any number of processes with this name, so root's come first, the host's own at once.
 for pid in $PLAN; do
   read_process_ids "$pid" || continue

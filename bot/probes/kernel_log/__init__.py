@@ -11,7 +11,9 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
-from bot.probes._shared.logs import LOG_FUNCTIONS, LOG_VALUES, require_logs
+from bot.core.visit.unprivileged import UNPRIVILEGED
+from bot.probes._shared.logs import require_logs
+from bot.probes._shared.logs.script import CHECK_QUOTING, LOG_VALUES
 from bot.probes._shared.text import require_tools
 
 MAX_MESSAGES = 400
@@ -97,7 +99,12 @@ COUNT_MESSAGES = (
     + read_script(__name__, "reduce.awk")
     + read_script(__name__, "count.awk", MAX_MESSAGES=MAX_MESSAGES, MAX_QUOTES=100)
 )
-SCRIPT = require_tools("awk") + LOG_FUNCTIONS + read_script(__name__, "read_log.sh", COUNT_MESSAGES=COUNT_MESSAGES)
+SCRIPT = (
+    require_tools("awk")
+    + UNPRIVILEGED
+    + CHECK_QUOTING
+    + read_script(__name__, "read_log.sh", COUNT_MESSAGES=COUNT_MESSAGES)
+)
 
 _TIME = re.compile(r"\[\s*(\d{1,12}\.\d{1,9})\]")
 _ROW = re.compile(r"(\d{1,10}) (-|\d{1,12}\.\d{1,9}) (-|\d{1,12}\.\d{1,9}) (.*)")

@@ -42,8 +42,7 @@ while [ "$count" -gt 0 ] && [ "$OTHERS" -gt 0 ]; do
   namespace=$1 pid=$2
   if [ "$namespace" != "$NETNS_SELF" ]; then
     echo "= in $namespace"
-    # An alias, a label or a comment can contain line breaks. It must not begin the section of another namespace.
-    own='' nsenter -t "$pid" -n sh -c "$READ" 2>/dev/null | grep -v '^= in '
+    own='' nsenter -t "$pid" -n sh -c "$READ" 2>/dev/null
     [ -z "$full" ] || print_firewall "nsenter -t $pid -n"
     OTHERS=$((OTHERS - 1))
   fi

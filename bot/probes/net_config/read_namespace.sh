@@ -6,7 +6,8 @@
 # Arguments: family, first commands.
 list_family() {
   echo "= ipv$1"
-  { "$ip" "-$1" -o -d -batch - && echo complete; } <<END | grep -v '^= ' # an alias can contain line breaks
+  # An alias or a label can contain line breaks, and must not begin a section.
+  { "$ip" "-$1" -o -d -batch - && echo complete; } <<END | sed -n "/^= /!p; ${lines}q"
 ${2}address
 rule
 route show table all
@@ -32,7 +33,7 @@ list_ipv6() {
   list_family 4 'link
 '
   list_ipv6
-} 2>/dev/null | head -n "$lines"
+} 2>/dev/null
 [ -n "$own$full" ] || exit 0
 
 echo '= sysctl'

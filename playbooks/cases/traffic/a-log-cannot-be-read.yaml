@@ -5,4 +5,5 @@ facts:
   sysctl_net: {}
   failing_flows:
     unreadable_logs: [/var/log/fail2ban.log]
+    log_gaps: [{reason: unreadable, log: /var/log/fail2ban.log}]
 expect: {status: ok, findings: [{id: logs-not-searched, summary: /var/log/fail2ban.log could not be read}]}

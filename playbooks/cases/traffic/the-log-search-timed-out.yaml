@@ -5,4 +5,5 @@ facts:
   sysctl_net: {}
   failing_flows:
     logs_timed_out: true
-expect: {status: ok, findings: [{id: logs-not-searched, summary: the log search timed out}]}
+    log_gaps: [{reason: timeout, log: /var/log}]
+expect: {status: ok, findings: [{id: logs-not-searched, summary: reading /var/log timed out}]}

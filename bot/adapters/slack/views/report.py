@@ -27,7 +27,13 @@ from bot.adapters.slack.views.leads import build_lead_blocks
 from bot.adapters.slack.views.requester import build_requester_line
 from bot.adapters.slack.views.show_button import build_show_button
 from bot.adapters.slack.views.steps import build_step_blocks
-from bot.adapters.slack.views.verdict import early_verdict_message, format_heading, name_hosts, unknown_block
+from bot.adapters.slack.views.verdict import (
+    build_incomplete_blocks,
+    early_verdict_message,
+    format_heading,
+    name_hosts,
+    unknown_block,
+)
 from bot.adapters.slack.views.watch import watch_progress_message
 from bot.core.report.coverage import describe_subjects, is_healthy, suggest_trace
 from bot.core.report.order import list_top_leads, list_unread_lead_sources
@@ -130,6 +136,7 @@ def build_run_footer(
     blocks: list[Block] = []
     if verdict.causes and verdict.unknown:
         blocks.append(unknown_block(verdict, "Unknown"))
+    blocks += build_incomplete_blocks(verdict)
     if verdict.causes and verdict.hosts > 1 and (other_hosts_note := _describe_others(verdict)):
         blocks.append(rich_text_block(text_line(other_hosts_note)))
     blocks += build_expected_lines(verdict)

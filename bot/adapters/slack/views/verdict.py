@@ -275,6 +275,8 @@ def _describe_health(verdict: Verdict) -> tuple[str, str]:
         hosts = verdict.host or f"{verdict.hosts} hosts"
         return f"{hosts}: {health_text}.", f"{all_clear_text} {check_count_text} ran."
     checks_text = f"All {check_count_text} ran" if verdict.checks > 1 else "The only check ran"
+    if verdict.incomplete:
+        checks_text = f"{check_count_text} passed"
     if verdict.off:
         checks_text = f"{check_count_text} ran ({verdict.off} more disabled)"
     notes_suffix = ", with only informational findings" if verdict.notes else ""
@@ -341,6 +343,18 @@ def _cause_list(title: str, pairs: Sequence[_CauseStep], show_hosts: bool) -> Bl
     omitted_count = len(pairs) - MAX_CAUSES
     overflow_note = [text_line(f"and {omitted_count} more under Evidence")] if omitted_count > 0 else []
     return rich_text_block(bold_line(title), *lists, *overflow_note)
+
+
+def build_incomplete_blocks(verdict: Verdict) -> Iterator[Block]:
+    """Name what the first host's incomplete checks could not read, and count the other hosts."""
+    if not verdict.incomplete:
+        return
+    first, *others = verdict.incomplete
+    place = "" if verdict.host else f" on {first.host}"
+    reason = text_run(f"{first.reason}.", max_length=400)
+    other_hosts = list(dict.fromkeys(part.host for part in others if part.host != first.host))
+    more = [f" Also on {name_hosts(other_hosts)}."] if other_hosts else []
+    yield rich_text_block(bold_line(f"{format_count(first.checks, 'check')} incomplete{place}: ", reason, *more))
 
 
 def unknown_block(verdict: Verdict, title: str) -> Block:

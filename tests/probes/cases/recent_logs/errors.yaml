@@ -5,4 +5,4 @@ text: |
 facts:
   errors.0: {log: journal, count: 40, seconds_ago: 1, first_seconds_ago: 41, message: Cannot assign requested address}
   errors.1.message: HTTP 504, termination state sH (timeout server expired before the response headers)
-unseen: "error.log: permission denied"
+unseen: "error.log could not be read"

@@ -1,3 +1,3 @@
 text: |
   no journal
-unseen: journalctl failed
+unseen: the journal could not be read

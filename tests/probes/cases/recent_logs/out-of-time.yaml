@@ -1,3 +1,3 @@
 text: |
   out of time
-unseen: not all logs
+unseen: reading some logs timed out

@@ -59,8 +59,12 @@ function find_endpoint(line,   word, words, k, address, port, endpoint, first_ad
 }
 
 # Returns "SERVICE: PHRASES (ENDPOINT)" for a line.
-function describe(line, whole_line,   message, service, endpoint) {
-  message = find_phrases(line)
+function describe(line, whole_line,   key, message, service, endpoint) {
+  # Finding the phrases is slow, and repetitions of a message differ only in their numbers and IDs.
+  key = line
+  gsub(/[0-9a-f][0-9a-f-]*[0-9][0-9a-f-]*/, "0", key)
+  if (!(key in PHRASES_BY_KEY)) PHRASES_BY_KEY[key] = find_phrases(line)
+  message = PHRASES_BY_KEY[key]
   if (message == "") message = "unrecognized message"
   service = find_service(line)
   # nginx names the upstream after the client's request

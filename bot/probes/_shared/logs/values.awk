@@ -31,4 +31,5 @@ function quote_line(source, message, line) {
   if (!quoting) return
   gsub(/[\t\r]/, " ", line)
   print QUOTE " " source " " message "\t" substr(line, 1, 300)
+  fflush()
 }

@@ -1,6 +1,6 @@
 """Lists the only words of an application's log that leave a host by default.
 
-`read_lines.awk` decides which lines matter. A line is then reported as the phrases that it contains, in its order and
+`classify.awk` decides which lines matter. A line is then reported as the phrases that it contains, in its order and
 in the spelling given here. Where two begin at the same place, the longer one is used.
 """
 
@@ -16,6 +16,7 @@ _LIMIT_PHRASES = (
 )  # fmt: skip
 _BACKEND_PHRASES = (
     "no live upstreams", "no healthy upstream", "no available server", "has no server available", "no server available",
+    "no upstreams available",
     "No server is available", "no live", "no healthy", "no available", "<NOSRV>", "upstream timed out",
     "upstream prematurely closed connection", "upstream sent too big header", "upstream sent invalid header",
     "upstream server temporarily disabled", "while connecting to upstream", "while SSL handshaking to upstream",
@@ -46,6 +47,17 @@ _TLS_AND_ACCESS = (
 )  # fmt: skip
 
 PHRASES = (*_LIMIT_PHRASES, *_BACKEND_PHRASES, *_SOCKET_PHRASES, *_DNS_PHRASES, *_TLS_AND_ACCESS)
+
+OTHER_ERRORS = (
+    "ECONNREFUSED", "ECONNRESET", "ETIMEDOUT", "EHOSTUNREACH", "ENETUNREACH", "EADDRNOTAVAIL", "EADDRINUSE", "ENOBUFS",
+    "EMSGSIZE", "EAI_AGAIN", "getaddrinfo ENOTFOUND", "UnknownHostException", "SocketTimeoutException",
+    "SSLHandshakeException", "Connection reset", "Connection aborted", "Message too long", "Network is down",
+    "Address not available", "Address family not supported", "Failed to connect", "Unable to connect",
+    "connect timeout", "connection timeout", "Read timed out", "Operation timed out", "handshake timeout",
+    "context deadline exceeded", "lookup failed", "NameResolutionError", "could not translate host name",
+    "certificate has expired", "WORKER TIMEOUT", "lease expired", "lease lost", "Lost carrier",
+)  # fmt: skip
+"""Errors that are worth showing, but too ambiguous for a finding. They are also used as a regular expression."""
 
 SERVICES = (
     "apache2", "caddy", "containerd", "coredns", "dnsmasq", "dockerd", "dovecot", "envoy", "etcd", "gunicorn",

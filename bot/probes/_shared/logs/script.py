@@ -1,0 +1,119 @@
+"""Composes the shell and awk code that finds logs, reads them as their owners, and parses their lines."""
+
+from bot.core.visit.quotes import QUOTED_LINE_KEYWORD
+from bot.core.visit.scripts import read_script
+from bot.core.visit.unprivileged import NOBODY, RELAY_SCRIPT, UNPRIVILEGED, UNUSED_GROUP
+from bot.probes._shared.docker import FIND_DOCKERD
+from bot.probes._shared.logs.phrases import OTHER_ERRORS, PHRASES, SERVICES
+from bot.probes._shared.text import LIST_DESCRIPTORS
+from bot.probes._shared.upstream import READ_HAPROXY_LOG
+
+LOG_WINDOW_SECONDS = 1_800
+BURST_SECONDS = 6
+MAX_LOGS = 200
+"""For each reader."""
+MAX_LOG_BYTES = 262_144
+MAX_MESSAGES_PER_LOG = 20
+
+_NO_LOGS = (
+    "*.gz", "*.xz", "*.zst", "*.bz2", "*.lz4", "*.zip", "*.journal*", "*.pos", "*.db", "*.pcap", "*-bin.[0-9]*",
+    "[bw]tmp*", "lastlog", "faillog", "tallylog", "sa[0-9]*", "atop_*",
+)  # fmt: skip
+"""The files in a log directory that hold no lines of text."""
+_FIND_TESTS = {
+    "PRUNE_TESTS": "-maxdepth 6 -type d -name audit -prune",
+    "RECENT_LOG_TESTS": " ".join(
+        [*(f"! -name {name}" for name in _NO_LOGS), f"-type f -mmin -{LOG_WINDOW_SECONDS // 60} -size +0"]
+    ),
+}
+_PATHS = read_script(__name__, "paths.awk")
+_PATH_FUNCTIONS = read_script(__name__, "paths.sh", **_FIND_TESTS)
+_RECORDS = _PATHS + read_script(__name__, "records.awk")
+_NEWEST = read_script(__name__, "newest.awk", MAX_LOGS=MAX_LOGS)
+_READER = _PATH_FUNCTIONS + read_script(
+    __name__,
+    "reader.sh",
+    MAX_READER_BYTES=4 * 1024 * 1024,
+    SELECT_NEWEST=_RECORDS + _NEWEST + read_script(__name__, "reader.select.awk"),
+)
+
+CHECK_QUOTING = read_script(__name__, "check_quoting.sh")
+"""A shell function that needs those of `UNPRIVILEGED`."""
+LOG_FUNCTIONS = (
+    UNPRIVILEGED
+    + LIST_DESCRIPTORS
+    + FIND_DOCKERD
+    + CHECK_QUOTING
+    + _PATH_FUNCTIONS
+    + read_script(
+        __name__,
+        "read.sh",
+        MAX_READING_SECONDS=3,
+        MAX_LISTING_SECONDS=3,
+        LINE_BREAK="\n",
+        RELAY=RELAY_SCRIPT,
+        LOG_READER=_READER,
+        ESCAPE_PATH=_PATHS + read_script(__name__, "escape_path.awk"),
+        GROUP_BY_READER=_PATHS + _NEWEST + read_script(__name__, "group_by_reader.awk", MAX_READERS=32),
+    )
+    + read_script(
+        __name__,
+        "find_open_files.sh",
+        MAX_OPEN_LOGS=100,
+        SELECT_DESCRIPTORS=read_script(__name__, "select_descriptors.awk", MAX_LOGS=MAX_LOGS),
+    )
+)
+"""Shell functions that read given files, a process's open files and the journal. Call `prepare_logs` first."""
+PROCESS_LOGS = read_script(
+    __name__, "process_logs.sh", FIND_CONTAINER_ID=read_script(__name__, "find_container_id.awk")
+)
+"""The shell function `print_process_logs`. It needs `LOG_FUNCTIONS`."""
+
+LOG_VALUES = read_script(__name__, "values.awk", QUOTE=QUOTED_LINE_KEYWORD)
+"""awk functions that validate addresses and print quoted lines."""
+_STREAM = _PATHS + read_script(__name__, "stream.awk")
+PRINT_LINES = _STREAM + read_script(__name__, "print_lines.awk")
+"""An awk program that turns the readers' output into plain lines."""
+PRINT_NAME = _PATHS + "{ print format_log_name($0) }"
+"""An awk program that turns an escaped path into the name to report."""
+PARSE_LINES = (
+    LOG_VALUES
+    + _STREAM
+    + read_script(__name__, "times.awk", LOG_WINDOW_SECONDS=LOG_WINDOW_SECONDS)
+    + read_script(__name__, "messages.awk")
+)
+"""The beginning of an awk program that defines `search_log()`, with functions for the time and message of a line."""
+DESCRIBE_ERRORS = read_script(__name__, "classify.awk") + read_script(
+    __name__, "describe_line.awk", PHRASES="|".join((*PHRASES, *OTHER_ERRORS)), SERVICES="|".join(SERVICES)
+)
+"""awk functions that recognize an error, and reduce it to known phrases."""
+SEARCH_PROGRAM = (
+    PARSE_LINES
+    + DESCRIBE_ERRORS
+    + READ_HAPROXY_LOG
+    + read_script(__name__, "search.matches.awk", OTHER_ERRORS="|".join(OTHER_ERRORS), MAX_MATCHES=1_000)
+    + read_script(
+        __name__, "search.awk", BURST_SECONDS=BURST_SECONDS, MAX_MESSAGES=MAX_MESSAGES_PER_LOG, MAX_ERROR_ROWS=400
+    )
+)
+SEARCH_LOGS = read_script(
+    __name__,
+    "find_in_directories.sh",
+    FIND_IN_DIRECTORIES=_RECORDS
+    + read_script(__name__, "find_in_directories.awk", NOBODY=NOBODY, UNUSED_GROUP=UNUSED_GROUP),
+) + read_script(
+    __name__,
+    "search.sh",
+    LOG_WINDOW_SECONDS=LOG_WINDOW_SECONDS,
+    MAX_LOG_BYTES=MAX_LOG_BYTES,
+    SEARCH_LOGS=SEARCH_PROGRAM,
+    SELECT_PROCESSES=read_script(
+        __name__,
+        "select_processes.awk",
+        MAX_READ_PROCESSES=5_000,
+        MAX_PROCESSES=500,
+        MAX_SIBLINGS=32,
+        MAX_DESCRIPTORS=128,
+    ),
+)
+"""The shell function `search_logs`. It needs `LOG_FUNCTIONS`."""
