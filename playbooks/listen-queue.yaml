@@ -128,8 +128,10 @@ findings:
         text: Check what the process is blocked on. A long stall (storage, CPU limit, locks) fills any queue
         run: ps -L -p {q.pid} -o tid,stat,pcpu,wchan:30,comm
     # Clients retransmit what was dropped, and then acknowledge handshakes that the kernel has already discarded.
+    # Handshakes that cannot complete fill the SYN queue too.
     explains: [accept-queue-near-full, accept-queue-bursts, backlog-capped, listen-drops, syn-retransmits,
-      syn-cookies-failed, path-queue-full, clients-not-accepted, retransmission-spike, connections-failing]
+      syn-cookies-sent, syn-cookies-failed, path-queue-full, clients-not-accepted, retransmission-spike,
+      connections-failing]
     notes:
       - "A queue that is briefly full without dropping anything is not reported as an overflow."
       - A SYN flood fills the SYN queue instead, and Recv-Q stays low. See `syn-cookies-sent` and `syn-queue-full`.

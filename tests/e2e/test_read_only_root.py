@@ -8,6 +8,7 @@ import asyncio
 import os
 import re
 import subprocess
+import uuid
 from pathlib import Path
 
 import aiohttp
@@ -78,7 +79,9 @@ def test_sandbox_blocks_writes_outside_its_writable_directories(
     installed_python: Path, sandbox: dict[str, str]
 ) -> None:
     write_script = "import os, sys; print(os.getuid()); open(sys.argv[1], 'w')"
-    for path in ("/x", "/tmp/x", "/var/tmp/x", "/dev/shm/x", str(installed_python.parent / "x"), str(ROOT / "x")):
+    name = f"netdiag-{uuid.uuid4()}"
+    for directory in ("/", "/tmp", "/var/tmp", "/dev/shm", installed_python.parent, ROOT):
+        path = str(Path(directory, name))
         result = run(installed_python, sandbox, "-c", write_script, path)
         assert result.stdout.split() == [str(ANONYMOUS_UID)], result.stderr
         assert result.returncode == 1, path

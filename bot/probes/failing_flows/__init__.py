@@ -47,8 +47,9 @@ MAX_FLOWS = 20
 MAX_WINDOW_BYTES = 1_048_576
 """A larger window that is full is a sign of a queue on the path, not of a small buffer."""
 
-# Windows that a limited transfer moves per round trip. For a sender, the kernel has already named the limit.
-MIN_WINDOWS_PER_RTT = {"own": 0.6, "peer": 0.2, "buffer": 0.2}
+# Windows that a limited transfer moves per round trip. For a sender, the kernel has already named the limit,
+# but it also blames the peer's window for a slow reader, which moves a fraction of one.
+MIN_WINDOWS_PER_RTT = {"own": 0.6, "peer": 0.5, "buffer": 0.2}
 MAX_WINDOWS_PER_RTT = 3
 
 SAMPLE_COUNT = 3
