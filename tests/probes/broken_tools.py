@@ -151,7 +151,8 @@ def list_gaps(facts: Facts | Unknown) -> set[str]:
     if isinstance(facts, Unknown):
         return {facts.reason} if facts.applies else set()
     dump = facts.model_dump_json()
-    return set(re.findall(r'"(?:unseen|unread|not_read|log_gaps|why_\w+)":(?:\[[^]]+\]|"[^"]+"|true)|"skipped":\{[^}]+', dump))
+    fields = r"unseen|unread|not_read|log_gaps|why_\w+"
+    return set(re.findall(rf'"(?:{fields})":(?:\[[^]]+\]|"[^"]+"|true)|"skipped":\{{[^}}]+', dump))
 
 
 def judge(healthy: Facts | Unknown, broken: Facts | Unknown) -> str:

@@ -228,8 +228,7 @@ def test_topics_have_as_many_rows_as_for_plain_names(hosts: tuple[VisitedHost, V
 def test_firewall_tables_with_unusual_names_are_reported_as_unread(host: VisitedHost) -> None:
     firewall = show(host, CONTAINER_TOPICS, "firewall")
     assert any("inet filter" in str(row["section"]) for row in firewall.rows)
-    assert firewall.unread == ("a table has an unusual name",)
-    assert firewall.notes == ("Only the host's own network namespace was read.",)
+    assert (firewall.unread, firewall.notes) == (("a table has an unusual name",), ())
 
 
 def test_topics_and_leads_have_only_printable_text(host: VisitedHost) -> None:

@@ -200,7 +200,8 @@ def count_host(
         gaps = []  # any user can read routes, for example
     rows = topic.list_rows(listing, selection)
     notes = list(listing.notes)
-    if topic.has_namespaces and not topic.covers_all_namespaces and not selection.netns:
+    is_host_only = topic.has_namespaces and not topic.covers_all_namespaces and not selection.netns
+    if is_host_only and "netns" in visit.outcomes:
         notes += _name_other_namespaces(visit)
     if selection.other_host and any(ONE_SIDED in row for row in rows):
         notes.append("A socket also appears to be missing if its connection opened or closed during the read.")
