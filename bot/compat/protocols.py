@@ -23,6 +23,10 @@ async def _fail_probe(_host: object, _variant: object) -> object:
     )
 
 
+async def _refuse_private_read(_request: object, _account: object) -> object:
+    raise import_module("bot.core.errors").RequestError("this bot has no private reads")
+
+
 def _resolve_nothing(_name: str) -> bool:
     return False
 
@@ -30,6 +34,7 @@ def _resolve_nothing(_name: str) -> bool:
 ADDED_METHODS: dict[str, dict[str, Callable[..., object]]] = {
     "bot.adapters.ssh.client_config:Machine": {"resolves": _resolve_nothing},
     "bot.engine.change.context:ObserverPort": {"run_probe": _fail_probe},
+    "bot.engine.ports.operations:Operations": {"read_private": _refuse_private_read},
     "bot.engine.ports.store:FleetHistory": {
         "config_changes": _return_empty_dict,
         "events": _return_empty_dict,

@@ -38,6 +38,7 @@ from bot.core.report.report import Finding, HostReport, Report
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.report.watch import MAX_WATCHED_HOSTS
 from bot.core.show.compare import compare_hosts
+from bot.core.show.private import PrivateAnswer, PrivateRequest
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.core.url_credentials import hide_credentials
@@ -77,6 +78,7 @@ from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import HoldReason
 from bot.engine.ports.store import StorePort, StoreUnavailable
 from bot.engine.read_log import try_append
+from bot.engine.show import private
 from bot.engine.show.read import Peers, TopicReader, choose_namespace, count_host, index_addresses
 from bot.engine.show.topics import require_topic
 from bot.engine.status import read_still_open
@@ -295,6 +297,14 @@ class OperationsService:
         view = topic.name if report.is_table else "show"
         unlogged = await self._log_view(request.actor, report, view, topic=topic.name, match=match, netns=netns)
         return report.model_copy(update={"unlogged": unlogged})
+
+    async def read_private(self, request: PrivateRequest, account: AccountStatus) -> PrivateAnswer:
+        host, *other_hosts = select_hosts(self.inventory, await self._resolve_target(request.target))
+        if other_hosts:
+            raise RequestError(f"{request.kind} reads one host, but {request.target} selects {1 + len(other_hosts)}")
+        event = private.build_event(request, account, host, self.observer)
+        await private.authorize(self.store, event, account, is_in_policy=self._is_policy_user(account.actor))
+        return await private.PrivateReader(self.observer, host, request).read()
 
     async def _tabulate(  # noqa: PLR0917
         self,

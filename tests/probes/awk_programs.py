@@ -10,6 +10,7 @@ from pathlib import Path
 
 import bot
 from bot.core.change.traffic import WATCH_TRAFFIC
+from bot.engine.show.private import PRIVATE_PROBES
 from bot.engine.show.topics import TOPIC_PROBES
 from bot.probes import catalog
 from bot.probes._listings.sysctls import SELECTED_NAMESPACES
@@ -77,7 +78,9 @@ def _expand(word: str) -> list[str]:
 @cache
 def _all_scripts() -> str:
     """The scripts of the visit and the probes, and the scripts in their variables, which run without privileges."""
-    scripts = [probe.script for probe in (*catalog().values(), *TOPIC_PROBES, SELECTED_NAMESPACES)]
+    scripts = [
+        probe.script for probe in (*catalog().values(), *TOPIC_PROBES, *PRIVATE_PROBES.values(), SELECTED_NAMESPACES)
+    ]
     scripts += [WATCH_TRAFFIC, *(path.read_text() for path in sorted((BOT / "core/visit").glob("*.sh")))]
     constants = {word for script in scripts for word in re.findall(r"""(?ms)^[A-Z_]+=((?:'[^']*'|"'")+)$""", script)}
     return "\n".join([*scripts, *(shlex.split(word)[0] for word in sorted(constants))])

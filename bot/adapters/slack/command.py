@@ -46,6 +46,8 @@ class CommandWord(StrEnum):
     UNEXPECT = "unexpect"
     EVIDENCE = "evidence"
     SHOW = "show"
+    TAIL = "tail"
+    CONFIG = "config"
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,6 +73,9 @@ class Command:
             return name
         if self.word is CommandWord.SHOW:
             return f"{name} {ShowRequest(self.target, self.rest, **self.params).to_text()}"
+        if self.word in (CommandWord.TAIL, CommandWord.CONFIG):
+            match = " ".join((self.rest, *self.params.values()))
+            return f"{name} {ShowRequest(self.target, self.word.value, match).to_text()}"
         if self.word is CommandWord.PODS:
             return f"{name} {quote_word(self.target)} {self.word}"
         if self.word is CommandWord.PROPOSE:

@@ -109,4 +109,4 @@ class CommandSpec:
     @property
     def changes_state(self) -> bool:
         """Such a command is never run on a guess, and the first term of each keyword pattern is its verb."""
-        return self.access in (Access.POLICY_USER, Access.APPROVER)
+        return self.access in (Access.POLICY_USER, Access.APPROVER) and self.kind is not JobKind.RUN

@@ -5,7 +5,7 @@ Help lists each group's commands in this order. If a sentence fits two equally w
 
 from collections.abc import Mapping
 
-from bot.adapters.slack import show_syntax, syntax
+from bot.adapters.slack import private_syntax, show_syntax, syntax
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.command_spec import Access, Arguments, CommandSpec, HelpGroup, JobKind
 from bot.adapters.slack.grammar import control_syntax
@@ -126,6 +126,32 @@ COMMANDS: tuple[CommandSpec, ...] = (
         kind=JobKind.RUN,
         terminal="show",
         essential=True,
+    ),
+    CommandSpec(
+        name="tail",
+        word=CommandWord.TAIL,
+        group=HelpGroup.INSPECT,
+        label="Tail a service's log",
+        example="tail web-1 nginx",
+        arguments=Arguments("HOST SERVICE [FILTER]", private_syntax.parse, private_syntax.collect),
+        keywords=("tail !<exact-playbook> !drop|latency", "tail log|journal"),
+        access=Access.POLICY_USER,
+        handler=lambda bot, request: bot.runs.private_reads.answer(request.origin, request.command),
+        kind=JobKind.RUN,
+        terminal="tail",
+    ),
+    CommandSpec(
+        name="config",
+        word=CommandWord.CONFIG,
+        group=HelpGroup.INSPECT,
+        label="Show a service's config file",
+        example="show web-1 config nginx",
+        arguments=Arguments("HOST SERVICE [FILTER]", private_syntax.parse, private_syntax.collect),
+        keywords=private_syntax.CONFIG_PATTERNS,
+        access=Access.POLICY_USER,
+        handler=lambda bot, request: bot.runs.private_reads.answer(request.origin, request.command),
+        kind=JobKind.RUN,
+        terminal="show",
     ),
     CommandSpec(
         name="sockets",

@@ -5,6 +5,7 @@ import shlex
 from collections.abc import Iterator
 from itertools import takewhile, zip_longest
 
+from bot.adapters.slack import private_syntax
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.phrasing.collectors import find_target
 from bot.adapters.slack.phrasing.patterns import is_topic
@@ -80,7 +81,7 @@ def parse_show(_word: CommandWord, text: str, names: TypedNames) -> Command:
     words = names.join_numbers(split_words(text))
     leading_namespaces = [word for word in words[:2] if word.startswith(f"{NETNS_PARAM}=")]
     words = [word for word in words if word not in leading_namespaces]
-    if words and (not find_topic(words[0]) or names.find_target(words[0])):
+    if words and (not (find_topic(words[0]) or words[0].lower() == CommandWord.CONFIG) or names.find_target(words[0])):
         target = _read_target(words.pop(0), names) if len(words) > 1 else names.find_target(words.pop())
     else:
         target = names.thread.target
@@ -90,7 +91,9 @@ def parse_show(_word: CommandWord, text: str, names: TypedNames) -> Command:
         raise UsageError('"show" needs a target')
     if not words:
         raise AmbiguousCommand(f"Choose a topic for {target}.", (), _list_topic_commands(target))
-    topic = find_topic(clean_word(words[0]))
+    if (name := clean_word(words[0]).lower()) in (CommandWord.CONFIG, CommandWord.TAIL):
+        return private_syntax.build_command(CommandWord(name), target, list(map(clean_word, words[1:])), names)
+    topic = find_topic(name)
     if topic is None:
         raise UsageError("expected a topic")
     match, netns = split_arguments([clean_word(word) for word in (*words[1:], *leading_namespaces)])
@@ -128,6 +131,8 @@ def _read_target(word: str, names: TypedNames) -> str:
 def is_exact(command: Command, names: TypedNames) -> bool:
     """False if the filter is really the end of a sentence, as in "show web-1 routing table"."""
     words = split_filter(command.params.get(MATCH_PARAM, "").lower())
+    if command.word in (CommandWord.CONFIG, CommandWord.TAIL):
+        return command.rest not in ("change", "changes", "diff", "history")
     if any("=" in word for word in words):
         return True
     nouns = f"{_STATE_NOUNS}|address|addresses|history|{_STATUS_WORDS}|{_VERDICT_WORDS}".split("|")

@@ -25,6 +25,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import LIMITS_PATH
 from bot.engine.diagnosis.check_access import SCRIPTS
 from bot.engine.diagnosis.observe import SUDO_RULE
+from bot.engine.show.private import PRIVATE_PROBES
 from bot.engine.show.topics import TOPIC_PROBES
 from bot.probes._listings.sysctls import SELECTED_NAMESPACES
 from bot.probes._shared.rp_filter_senders import SENDERS
@@ -50,7 +51,9 @@ allow read
 # Read no application's configuration files, arguments or environment. resolv.conf, hosts and sysctl files still are.
 # deny configuration
 # Let findings quote log lines, which may contain secrets. Guests, assistants and recordings never get them.
-# allow log-lines"""
+# allow log-lines
+# Let users in policy.yaml read whole logs and configuration files, with `tail` and `show HOST config`.
+# allow private-reads"""
 _KEY = re.compile(r"((?:ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/=]+)(?: .*)?")
 
 
@@ -70,7 +73,7 @@ def list_files(
     )
     scripts = {"hello": HELLO, "greet": 'echo "netdiag-hello $1"', "preflight": PREFLIGHT, **SCRIPTS}
     variants = (EVERY_LISTENER, RARE_FAILURES, SELECTED_NAMESPACES, SENDERS, widen_probe(""))
-    all_probes = (*probes.catalog().values(), *TOPIC_PROBES, *variants)
+    all_probes = (*probes.catalog().values(), *TOPIC_PROBES, *PRIVATE_PROBES.values(), *variants)
     library = list_library_files(layout)
     targets_script = read_script(requests.__name__, "targets.sh")
     return {

@@ -10,6 +10,7 @@ from rich.console import Group
 from rich.text import Text
 
 from bot.cli import cli, terminal
+from bot.cli.diagnosis.tail import print_private
 from bot.cli.options import (
     Format,
     FormatOption,
@@ -34,6 +35,7 @@ from bot.core.report.counts import (
 from bot.core.report.request import RunRequest
 from bot.core.report.show_request import split_arguments
 from bot.core.show import describe
+from bot.core.show.private import PrivateKind
 
 EXIT_USAGE = 2
 EXIT_UNKNOWN = 3
@@ -65,11 +67,14 @@ def show(
       netdiag show node-3 routes
       netdiag show node-3 connections 5432 netns=web/shop
       netdiag show node-3 connections process=nginx not established
+      netdiag show node-3 config nginx
       netdiag show role=web dns
     """
     if not topic:
         _print_topics()
         raise typer.Exit(EXIT_USAGE)
+    if topic.lower() in map(str, PrivateKind):
+        print_private(PrivateKind(topic.lower()), target, words or (), output, inventory=inventory, state=state)
     print_counts(topic, target, output, *_parse_filter(words), inventory=inventory, state=state)
 
 
@@ -84,7 +89,8 @@ def _print_topics() -> None:
     from bot.engine.show.topics import TOPICS  # noqa: PLC0415 - not needed for --help
 
     lines = (f"  {topic.name:12} {topic.about}" for topic in TOPICS.values())
-    terminal.print_error("\n".join(["add one of these topics after the target:", *lines]))
+    config = f"  {'config':12} With a service: its configuration files and proxy variables, if the host allows that"
+    terminal.print_error("\n".join(["add one of these topics after the target:", *lines, config]))
 
 
 @_table_command()

@@ -12,7 +12,9 @@ from bot.cli.host_keys import FINGERPRINT_COMMAND, confirm_host_keys
 from bot.cli.options import InventoryOption, StateOption, command_settings, run_coroutine
 from bot.core.errors import RequestError
 from bot.core.hosts.host import HostFailure, Inventory, Transport
+from bot.core.show.private import LIMITS_LINE
 from bot.core.text import format_first_names
+from bot.core.visit.unprivileged import LIMITS_PATH
 from bot.settings import Settings
 
 if TYPE_CHECKING:
@@ -315,6 +317,7 @@ def _check_setup(
     elif exit_code or hosts_without_key:
         terminal.print_line("Next step: fix what is listed above, then run `netdiag init` again.")
     else:
+        terminal.print_line(f"Optional: `tail` and `show HOST config` need `{LIMITS_LINE}` in a host's {LIMITS_PATH}.")
         terminal.print_line("Next step: run a diagnosis with `netdiag diagnose all`.")
     if exit_code:
         return exit_code

@@ -23,6 +23,8 @@ _VARIANT_FIELD_BY_KIND = {
     "EffectObserved": "effect",
     "EffectRechecked": "effect",
     "HostsRead": "view",
+    "PrivateRead": "view",
+    "PrivateReadRefused": "view",
 }
 """Kinds with several sentences, and the field that selects one: `ChangeSettled done`."""
 _REASON_SUFFIX = ": {why:quote}"
@@ -83,6 +85,10 @@ SENTENCES: Mapping[str, tuple[str, ...]] = {
     "AssistantAsked": ("{WHO} requested {operation}", ": {asked}"),
     "CaptureAsked": ("{WHO} captured headers on the path {target}",),
     "CaptureRefused": ("{WHO} could not capture headers on the path {target}",),
+    "PrivateRead tail": ("{WHO} requested the log of {service} on {target}",),
+    "PrivateRead config": ("{WHO} requested the configuration of {service} on {target}",),
+    "PrivateReadRefused tail": ("{WHO} could not read the log of {service} on {target}", ": {reason}"),
+    "PrivateReadRefused config": ("{WHO} could not read the configuration of {service} on {target}", ": {reason}"),
     "HostKeyRefused": ("host key verification failed: {hosts:fields}",),
     "LogRead": ("{WHO} read the audit log", ": {what}"),
     "LogOpened": ("the audit log was created",),

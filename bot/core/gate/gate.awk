@@ -60,7 +60,7 @@ function read_limits(   line, word_count, word, k, choice_index, choice, line_nu
     gsub(/[\r\t]/, " ", line)
     if (!(word_count = split(line, word, " "))) continue
     # The probes enforce these lines themselves, because they apply in root mode too.
-    if (line ~ /^ *(deny +(logs|configuration)|allow +log-lines) *$/) {
+    if (line ~ /^ *(deny +(logs|configuration)|allow +(log-lines|private-reads)) *$/) {
       PRIVACY[word[1] " " word[2]] = 1
       continue
     }

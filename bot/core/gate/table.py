@@ -43,6 +43,10 @@ PARAMETERS = {
     "sysctl_path": "(/proc/sys/net(/[A-Za-z0-9_-]+)+)?!(secret|_key)$",
     "sysctl_paths": "(/proc/sys/(net(/[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+)*)+|fs/file-max)( |$))*!secret|_key( |$)",
     **dict.fromkeys(("show_netns", "filter_netns"), "[0-9]*"),
+    "private_targets": (
+        r"((unit [A-Za-z0-9:_.@][A-Za-z0-9:_.@\\-]*|(container|rootless) [0-9a-f]+|pid [1-9][0-9]*"
+        "|(process|defaults) [A-Za-z0-9_][A-Za-z0-9_.-]*)( |$))*"
+    ),
     "show_text": "[0-9.]*",
     **dict.fromkeys(("show_details", "sysctl_only_writable"), "0|1"),
     "sysctl_patterns": "([A-Za-z0-9_*-]+( |$))*",

@@ -12,7 +12,10 @@ NEGATIONS = ("not", "except")
 
 @dataclass(frozen=True, slots=True)
 class ShowRequest:
-    """`match` is the filter, such as "port=5432 not established". `netns` names a pod, container or namespace."""
+    """`match` is the filter, such as "port=5432 not established". `netns` names a pod, container or namespace.
+
+    The topics "tail" and "config" are private reads, whose `match` begins with the service.
+    """
 
     target: str
     topic: str
@@ -22,7 +25,8 @@ class ShowRequest:
     def to_text(self) -> str:
         """The command, which is the same in Slack and after `netdiag` in a terminal."""
         netns = f"{NETNS_PARAM}={self.netns}" if self.netns else ""
-        words = ("show", self.target, self.topic, *split_filter(self.match), netns)
+        command = ("tail", self.target) if self.topic == "tail" else ("show", self.target, self.topic)
+        words = (*command, *split_filter(self.match), netns)
         return " ".join(map(_quote, filter(None, words)))
 
 

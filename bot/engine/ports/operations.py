@@ -18,6 +18,7 @@ from bot.core.report.counts import CountsReport
 from bot.core.report.pods import PodsReport
 from bot.core.report.report import Report
 from bot.core.report.request import RunProgress, RunRequest
+from bot.core.show.private import PrivateAnswer, PrivateRequest
 from bot.core.sweep.run import SweepRun
 from bot.core.sweep.sweep import Pause, Sweep
 
@@ -35,6 +36,9 @@ class Operations(Protocol):
 
     async def count(self, kind: str, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> CountsReport:
         """Read the topic `kind` of `show`. The request's parameters are `match` and `netns`. Raises RequestError."""
+
+    async def read_private(self, request: PrivateRequest, account: AccountStatus) -> PrivateAnswer:
+        """Read a service's log or configuration. Show the answer only to the requester. Raises RequestError."""
 
     async def trace_path(
         self, question: PathQuestion, actor: Actor, on_progress: Callable[[RunProgress], None]

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 from bot.core.errors import RequestError, suggest_name
 from bot.core.show import identities
+from bot.core.show.private import PrivateKind
 from bot.core.text import sanitize_text
 from bot.engine.diagnosis.sysctl_settings import CONTEXT_PROBES
 from bot.engine.show import from_facts, partial_tables, tables, topic_fields
@@ -181,5 +182,7 @@ def require_topic(name: str) -> Topic:
     """Raises RequestError."""
     if topic := find_topic(name):
         return topic
+    if name.lower() in map(str, PrivateKind):
+        raise RequestError(f"{name.lower()} is a private read, which only a person can request in Slack or a terminal")
     advice = suggest_name(name, TOPICS) or f": choose from {', '.join(TOPICS)}"
     raise RequestError(f'there is no topic "{sanitize_text(name, 60)}"{advice}')

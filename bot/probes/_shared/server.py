@@ -19,11 +19,14 @@ from bot.probes.units import SocketUnit, UnitsFacts, find_socket_unit
 
 MAX_STATEMENTS = 1_000
 """Statements that are read for one server. With more, its backlog is unknown."""
+READ_SERVER_ARGUMENTS = read_script(__name__, "server_config.arguments.sh")
 
 
 def define_config_reader(pick_statements: str) -> str:
     """The shell function `print_server_config PID`, which prints the statements that this awk program picks."""
-    read_files = read_script(__name__, "server_config.read_files.sh", PICK_STATEMENTS=pick_statements)
+    read_files = READ_SERVER_ARGUMENTS + read_script(
+        __name__, "server_config.read_files.sh", PICK_STATEMENTS=pick_statements
+    )
     return read_script(__name__, "server_config.sh", MAX_STATEMENTS=MAX_STATEMENTS, READ_SERVER_CONFIG=read_files)
 
 

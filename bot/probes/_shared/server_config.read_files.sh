@@ -46,26 +46,7 @@ print_main_file() {
   can_expand "$absolute/" '*.cfg' && print_files 4 "$absolute"/*.cfg
 }
 
-read_arguments
-# nginx and php-fpm replace their arguments with one title: "... process nginx -c FILE -g ..." and "... process (FILE)".
-case $arguments in
-  *'master process '*)
-    arguments=$(printf '%s\n' "$arguments" | awk '
-    sub(/^.* process [(]/, "") {
-      sub(/[)] *$/, "")
-      print "process"
-      print
-      next
-    }
-    {
-      count = split($0, option, / -/)
-      for (i = 2; i <= count; i++) {
-        sub(/ /, "\n", option[i])
-        print "-" option[i]
-      }
-    }')
-    ;;
-esac
+read_server_arguments
 option_values --backlog | sed -n 's/^[0-9][0-9]*$/:0:--backlog &/p'
 
 case $software in

@@ -31,6 +31,8 @@ from bot.probes import (
     unit_details,
 )
 from bot.probes._listings import sysctls
+from bot.probes._private import tail as private_tail
+from bot.probes._private.targets import Target, with_targets
 from bot.probes._shared import rp_filter_senders
 from bot.settings import Settings
 from tests.fakes.gate import GateHost
@@ -79,6 +81,8 @@ def list_probes() -> Iterator[Probe]:
     yield sysctls.build_probe([*sysctl_net.KEYS, "eth1/100", "tcp_[rw]mem", "a b|$(id)é"])
     for selection in (Selection(), Selection("10.0.0.1:80", "4026531840"), Selection("a b|$(id)²")):
         yield from (topic.bind_probe(topic.probe, selection) for topic in TOPICS.values())
+    targets = [Target("unit", "a@b\\x2d:1.service"), Target("rootless", "0f" * 32), Target("process", "php-fpm8.2")]
+    yield with_targets(private_tail.PROBE, [*targets, Target("pid", "7"), Target("defaults", "network")])
     yield sysctl_keys.build_sysctl_probe([], [])
     yield sysctl_keys.build_sysctl_probe(
         ["fs.file-max", "net.ipv4.tcp_fastopen_key", "net.a.b", "net.ipv4.conf.eth1/100.tag", "-x"], ["host", "12", "²"]
@@ -127,6 +131,7 @@ def test_every_probe_parameter_and_its_source_module_are_covered_by_tests() -> N
         "flow_proxy",
         "flow_request",
         "tables",
+        "targets",
         "ipvs_servers",
         "sysctl_keys",
         "sysctl_net",

@@ -9,10 +9,11 @@ from tests.fakes.gate import GateHost
 from tests.shells import EACH_SYSTEM
 
 pytestmark = pytest.mark.needs("root")
-PRIVACY_LINES = ("deny logs", "deny configuration", "allow log-lines")
+PRIVACY_LINES = ("deny logs", "deny configuration", "allow log-lines", "allow private-reads")
 REPORT_SCRIPT = f"""{UNPRIVILEGED}
 run_visit() {{
-  for line in 'deny[[:space:]]+logs' 'deny[[:space:]]+configuration' 'allow[[:space:]]+log-lines'; do
+  for line in 'deny[[:space:]]+logs' 'deny[[:space:]]+configuration' 'allow[[:space:]]+log-lines' \\
+    'allow[[:space:]]+private-reads'; do
     if limits_have "$line"; then echo yes; else echo no; fi
   done
 }}
@@ -21,7 +22,7 @@ run_visit() {{
 
 @pytest.fixture(scope="module", params=EACH_SYSTEM)
 def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
-    """A gate whose visit prints which of the three lines a probe finds."""
+    """A gate whose visit prints which of these lines a probe finds."""
     host = GateHost(tmp_path_factory.mktemp("gate"), request.param, {"visit": REPORT_SCRIPT})
     with host.serve(["env", "NETDIAG_LIMITS=/dev/null"]):
         yield host

@@ -11,6 +11,7 @@ from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.errors import CALL_ERRORS, TOKEN_REFUSED, error_code
 from bot.adapters.slack.inbound.active_runs import ActiveRuns, RunCancelled
 from bot.adapters.slack.inbound.inbox import Job
+from bot.adapters.slack.inbound.private_reads import PrivateReads
 from bot.adapters.slack.outbound.api import PostedMessage, SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.change_cards import ChangeCards
@@ -115,6 +116,7 @@ class DiagnosisCommands:
         self.active: ActiveRuns[RunOutcome] = ActiveRuns()
         self._posts = KeyedMessages(api, store)
         self._watching_users: list[str] = []
+        self.private_reads = PrivateReads(api, operations, directory, name)
 
     async def watch(self, job: Job) -> None:
         """Run a watch, or refuse it: waiting minutes for a turn would miss the fault."""

@@ -75,6 +75,17 @@ async def send_answer(
         log.warning("slack.answer.lost", channel=origin.channel, user=origin.user, fault=error_code(error))
 
 
+async def send_privately(api: SlackApi, origin: RequestOrigin, message: Message) -> None:
+    """Send an ephemeral message. Unlike `send_answer`, this never falls back to one that Slack keeps."""
+    thread = await _find_active_thread(api, origin)
+    if origin.respond and await api.respond(origin.respond, message, thread):
+        return
+    try:
+        await api.post_ephemeral(origin.channel, origin.user, thread, message)
+    except CALL_ERRORS as error:
+        log.warning("slack.answer.lost", channel=origin.channel, user=origin.user, fault=error_code(error))
+
+
 async def share_file(api: SlackApi, store: StorePort, origin: RequestOrigin, file: File, key: str) -> str | None:
     """Share a file where it was requested, at most once per key. Returns the reason for a failure, or None."""
     notice = rich_text_block(bold_line(file.title, ", requested by ", actor_mention(origin.actor.key)))

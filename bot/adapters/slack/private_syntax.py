@@ -1,0 +1,46 @@
+"""Reads a request for `tail` or `show HOST config`: its exact syntax, or a sentence."""
+
+from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.phrasing.collectors import find_target
+from bot.adapters.slack.phrasing.sentence import Kind, Sentence, Token
+from bot.adapters.slack.phrasing.vocabulary import DAEMONS
+from bot.adapters.slack.typed_names import TypedNames, UsageError, clean_word, looks_like_host
+from bot.adapters.slack.typed_text import split_words
+from bot.core.report.counts import MATCH_PARAM
+from bot.core.report.show_request import join_filter
+from bot.core.show.private import PrivateKind, PrivateRequest
+from bot.probes._private.servers import NETWORK, find_server
+
+_NOT_A_READ = "!change|changed|diff|history|test|reload|wrong|ok|why"
+CONFIG_PATTERNS = (
+    f"show|see|view|print|display config|configuration <unknown>|<name>|{NETWORK} <host> {_NOT_A_READ}",
+    f"show|see|view|print|display config|configuration file {_NOT_A_READ}",
+)
+
+
+def parse(word: CommandWord, text: str, names: TypedNames) -> Command:
+    """Parse `HOST SERVICE [FILTER]`. In a thread, the host is optional."""
+    words = [clean_word(typed) for typed in names.join_numbers(split_words(text))]
+    target = names.find_target(words[0]) if words else ""
+    if target or (len(words) > 1 and looks_like_host(words[0]) and not names.thread.host):
+        target, words = target or words[0], words[1:]  # an unknown host is left to the engine, which lists the hosts
+    return build_command(word, target or names.thread.host, words, names)
+
+
+def build_command(word: CommandWord, target: str, words: list[str], names: TypedNames) -> Command:
+    """`words` are the service and the filter. Raises RequestError."""
+    if not target or not words:
+        raise UsageError(f'"{word}" needs a host and a service')
+    if any(names.is_filler(typed) for typed in words[:2]) or words[0] in ("log", "logs", "file"):
+        raise UsageError("expected a host and then a service")
+    request = PrivateRequest(PrivateKind(word.value), target, words[0], join_filter(words[1:]))
+    return Command(word, target, params={MATCH_PARAM: request.match} if request.match else {}, rest=request.service)
+
+
+def collect(sentence: Sentence) -> list[str]:
+    services = [token.text for token in sentence.tokens if _may_be_service(token)]
+    return [find_target(sentence), *sorted(services, key=lambda name: find_server(name) is None)[:1]]
+
+
+def _may_be_service(token: Token) -> bool:
+    return token.kind in (Kind.UNKNOWN, Kind.NAME) or token.word in DAEMONS or find_server(token.word) is not None

@@ -1,0 +1,241 @@
+"""Carries out a private read: checks the requester, logs the request, reads the host and masks the secrets."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from bot.core.audit import AuditEvent
+from bot.core.durations import format_duration
+from bot.core.errors import RequestError, closest_name
+from bot.core.gate.requests import MISSING_PROBE_REASON, REINSTALL_ADVICE
+from bot.core.hosts.host import Host, HostFailure, Transport
+from bot.core.people import AccountStatus
+from bot.core.show import secrets
+from bot.core.show.fields import Fields, name_field, text_field
+from bot.core.show.filter_terms import parse_filter
+from bot.core.show.private import LIMITS_LINE, Excerpt, PrivateAnswer, PrivateKind, PrivateRequest
+from bot.core.show.row_filter import filter_rows
+from bot.core.text import escape_line, sanitize_text
+from bot.core.timestamps import format_timestamp
+from bot.core.visit.probe import Probe, Unknown
+from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.core.visit.unprivileged import LIMITS_PATH
+from bot.engine.compute import MAX_INLINE_ROWS, compute
+from bot.engine.diagnosis.observe import Observer
+from bot.engine.ports.store import StorePort, StoreUnavailable
+from bot.engine.show.private_targets import NAMING_PROBES, find_targets, list_names
+from bot.probes._private import config, tail
+from bot.probes._private.servers import NETWORK, find_server
+from bot.probes._private.targets import PrivateFacts, Source, Target, with_targets
+
+PRIVATE_PROBES = {PrivateKind.TAIL: tail.PROBE, PrivateKind.CONFIG: config.PROBE}
+FIELDS: Fields = {"file": name_field("file", is_default=False), "text": text_field("text")}
+MAX_TARGETS = 8
+TAIL_LINES = 50
+MAX_LINE_LENGTH = 600
+RECENT_SECONDS = 86_400
+
+
+async def authorize(store: StorePort, event: AuditEvent, account: AccountStatus, *, is_in_policy: bool) -> None:
+    """Log the request before anything is read. Raises RequestError if it is refused, or cannot be logged."""
+    reason = ""
+    if account.actor.kind not in ("slack", "terminal"):
+        reason = "private reads are only for people, in Slack or a terminal"
+    elif account.ineligible_reason:
+        reason = f"your account {account.ineligible_reason}"
+    elif not is_in_policy:
+        reason = "only users in the access policy (policy.yaml) may read logs and configuration files"
+    if reason:
+        event = replace(event, kind="PrivateReadRefused", data={**event.data, "reason": reason})
+    try:
+        await store.append([event])
+    except StoreUnavailable as error:
+        raise RequestError(f"this read requires an audit log entry, which could not be written: {error}") from error
+    if reason:
+        raise RequestError(reason)
+
+
+def build_event(request: PrivateRequest, account: AccountStatus, host: Host, observer: Observer) -> AuditEvent:
+    """The filter is left out, because someone may search for a secret."""
+    data = {"target": host.name, "view": request.kind.value, "service": request.service}
+    return AuditEvent("PrivateRead", account.actor.key, format_timestamp(observer.clock.now()), None, data)
+
+
+@dataclass(frozen=True, slots=True)
+class PrivateReader:
+    """Reads one host. The first visit checks its limits and lists its services, and the second reads one of them."""
+
+    observer: Observer
+    host: Host
+    request: PrivateRequest
+
+    async def read(self) -> PrivateAnswer:
+        """Raises RequestError if the host does not allow the read, or has no such service."""
+        parse_filter(self.request.match, FIELDS)
+        if self.host.transport is Transport.REPLAY:
+            raise RequestError(f"{self.host.name} is a recording, which has no logs or configuration files")
+        snapshot = await self._visit((), NAMING_PROBES)
+        facts = self._require_permission(snapshot)
+        if isinstance(snapshot, HostFailure) or isinstance(facts, Unknown):
+            return self._build_answer(unread=[_explain(facts)])
+        targets = self._choose_targets(snapshot)
+        facts = self._require_permission(await self._visit(targets[:MAX_TARGETS]))
+        if isinstance(facts, PrivateFacts) and self.request.kind is PrivateKind.CONFIG:
+            facts = await self._add_default_files(facts, targets)
+        if isinstance(facts, Unknown):
+            return self._build_answer(unread=[facts.reason])
+        gaps = [*facts.unseen, *_list_gaps(snapshot, targets)]
+        if not (facts.sources or facts.processes or gaps or any(target.label for target in targets)):
+            self._require_known_name(snapshot)
+        is_large = sum(len(source.lines) for source in facts.sources) > MAX_INLINE_ROWS
+        excerpts = await compute(is_large, self._build_excerpts, facts.sources, targets)
+        return self._build_answer(excerpts=excerpts, notes=[*facts.notes, *self._list_notes(facts)], unread=gaps)
+
+    @property
+    def _probe(self) -> Probe[Any]:
+        return PRIVATE_PROBES[self.request.kind]
+
+    async def _visit(self, targets: Sequence[Target], other_probes: Sequence[str] = ()) -> VisitResult:
+        probe = with_targets(self._probe, targets) if targets else self._probe
+        observer = replace(self.observer, probes={**self.observer.probes, probe.name: probe})
+        return await observer.quick_visit(self.host, [probe.name, *other_probes])
+
+    def _require_permission(self, visit: VisitResult) -> PrivateFacts | Unknown:
+        if isinstance(visit, HostFailure):
+            return Unknown(f"{visit.describe_without(self.host.name)}. {visit.remedy}")
+        facts = visit.facts(self._probe.name)
+        if not isinstance(facts, PrivateFacts):
+            if MISSING_PROBE_REASON in _explain(facts):
+                raise RequestError(f"the gate of {self.host.name} is too old for this. To upgrade, {REINSTALL_ADVICE}")
+            return Unknown(_explain(facts))
+        if not facts.is_allowed:
+            raise RequestError(
+                f"private reads are off on {self.host.name}, because logs and configuration files can hold secrets. "
+                f"To allow them, add the line `{LIMITS_LINE}` to {LIMITS_PATH} on that host"
+            )
+        if facts.refusal:
+            raise RequestError(f"{self.host.name}: {facts.refusal}")
+        return facts
+
+    def _choose_targets(self, snapshot: Snapshot) -> list[Target]:
+        server = find_server(self.request.service)
+        if self.request.kind is PrivateKind.CONFIG and server and server.process == NETWORK:
+            return [Target("defaults", NETWORK)]
+        targets = find_targets(snapshot, self.request.service)
+        if server and targets and targets[-1].kind == "process" and "*" not in server.process:
+            targets.append(Target("process", server.process))  # "redis" is called redis-server
+        return list(dict.fromkeys(targets))
+
+    async def _add_default_files(self, facts: PrivateFacts, targets: Sequence[Target]) -> PrivateFacts:
+        """A stopped server has no command line to name its files. The host's files say nothing about a container."""
+        server = find_server(self.request.service)
+        has_files = any(source.modified is not None for source in facts.sources)
+        if server is None or has_files or any(t.kind in ("container", "rootless", "defaults") for t in targets):
+            return facts
+        defaults = self._require_permission(await self._visit([Target("defaults", server.process.rstrip("*"))]))
+        if isinstance(defaults, Unknown):
+            return facts.model_copy(update={"unseen": [*facts.unseen, defaults.reason]})
+        note = ["These are its default files: no running process names any."] if defaults.sources else []
+        return facts.model_copy(
+            update={
+                "sources": [*facts.sources, *defaults.sources],
+                "notes": [*facts.notes, *defaults.notes, *note],
+                "unseen": [*facts.unseen, *defaults.unseen],
+            }
+        )
+
+    def _require_known_name(self, snapshot: Snapshot) -> None:
+        names = set(list_names(snapshot))
+        if self.request.service in names or find_server(self.request.service):
+            return
+        suggestion = closest_name(self.request.service, names)
+        advice = f'Did you mean "{suggestion}"?' if suggestion else f"To list them: show {self.host.name} services"
+        raise RequestError(
+            f'{self.host.name} has no unit, container, pod or process "{self.request.service}". {advice}'
+        )
+
+    def _list_notes(self, facts: PrivateFacts) -> Iterator[str]:
+        if self.request.kind is PrivateKind.TAIL:
+            if not facts.sources:
+                yield "netdiag looked in the journal, /var/log, the container engine's files and the open files."
+        elif not any(source.modified is not None for source in facts.sources):
+            if facts.processes:
+                yield "netdiag knows no configuration file of this program, so only its proxy variables are shown."
+            elif self.request.service != NETWORK:
+                yield "It has no running process."
+
+    def _build_excerpts(self, sources: Sequence[Source], targets: Sequence[Target]) -> list[Excerpt]:
+        """Lines are masked before they are filtered, so that a filter cannot test a guess of a secret."""
+        labels = {target.name: target.label for target in targets if sum(bool(t.label) for t in targets) > 1}
+        is_tail = self.request.kind is PrivateKind.TAIL
+        excerpts = []
+        # A log can be found both through a service's pid and through its name.
+        unique_sources = {(labels.get(source.target, ""), source.name): source for source in sources}
+        for (label, _), source in sorted(unique_sources.items(), key=lambda item: self._rank(item[1])):
+            rows = [
+                {"file": source.name.partition(" ")[0], "number": number, "text": text}
+                for (number, _), text in zip(source.lines, _mask(source, is_tail=is_tail), strict=True)
+            ]
+            lines = [_format_line(row["number"], row["text"]) for row in filter_rows(rows, self.request.match, FIELDS)]
+            if not lines and not is_tail and source.modified is None and not self.request.match:
+                lines = ["none"]
+            if lines:
+                name = f"{label}: {self._name(source)}" if label else self._name(source)
+                excerpts.append(Excerpt(name=name, lines=tuple(lines[-TAIL_LINES:] if is_tail else lines)))
+        return excerpts
+
+    def _find_recent_age(self, source: Source) -> float | None:
+        age = self.observer.clock.now().timestamp() - (source.modified or 0)
+        return max(age, 0) if age < RECENT_SECONDS else None
+
+    def _rank(self, source: Source) -> tuple[bool, bool, float]:
+        """Proxy variables and recently modified files come first, and access logs last."""
+        age = self._find_recent_age(source)
+        is_ordinary = "access" in source.name if self.request.kind is PrivateKind.TAIL else not source.lines
+        return is_ordinary, source.modified is not None, RECENT_SECONDS if age is None else age // 60
+
+    def _name(self, source: Source) -> str:
+        age = self._find_recent_age(source)
+        return source.name if age is None else f"{source.name}, modified {format_duration(age)} ago"
+
+    def _build_answer(
+        self, *, excerpts: Iterable[Excerpt] = (), notes: Iterable[str] = (), unread: Iterable[str] = ()
+    ) -> PrivateAnswer:
+        return PrivateAnswer(
+            host=self.host.name,
+            kind=self.request.kind,
+            service=self.request.service,
+            match=sanitize_text(self.request.match, 80),
+            excerpts=tuple(excerpts),
+            notes=tuple(dict.fromkeys(notes)),
+            unread=tuple(dict.fromkeys(sanitize_text(reason, 400) for reason in unread)),
+        )
+
+
+def _explain(outcome: object) -> str:
+    return outcome.reason if isinstance(outcome, Unknown) else "unexpected facts"
+
+
+def _list_gaps(snapshot: Snapshot, targets: Sequence[Target]) -> Iterator[str]:
+    if snapshot.not_root_reason:
+        yield f"read without root: {snapshot.not_root_reason}"
+    if len(targets) > MAX_TARGETS:
+        yield f"only {MAX_TARGETS} of {len(targets)} containers were read: name one"
+    if not any(target.label for target in targets):
+        for probe, subject in (("unit_states", "units"), ("container_states", "containers")):
+            if isinstance(facts := snapshot.facts(probe), Unknown) and facts.applies:
+                yield f"could not list the {subject}: {facts.reason}"
+
+
+def _mask(source: Source, *, is_tail: bool) -> Iterator[str]:
+    # A color code between a name and its value would hide the secret from the patterns.
+    texts = [re.sub(r"(?:\x1b|\\u001b)\[[0-9;]*m", "", text).expandtabs(2).rstrip() for _, text in source.lines]
+    if is_tail:
+        return secrets.mask_log_lines(texts)
+    return secrets.mask_variables(texts) if source.modified is None else secrets.mask_config_lines(texts)
+
+
+def _format_line(number: object, text: object) -> str:
+    line = escape_line(str(text), MAX_LINE_LENGTH)
+    return f"{number:>3} {line}" if number else line

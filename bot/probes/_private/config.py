@@ -1,0 +1,111 @@
+"""Reads the configuration files of a server that netdiag knows, and the proxy variables of a service's processes."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from bot.core.text import sanitize_text
+from bot.core.visit.probe import Cost, JoinedFacts, Probe, Reading
+from bot.core.visit.scripts import read_script
+from bot.core.visit.unprivileged import UNPRIVILEGED
+from bot.probes._private import targets
+from bot.probes._private.servers import SERVERS
+from bot.probes._private.targets import PrivateFacts, Source
+from bot.probes._shared.server import READ_SERVER_ARGUMENTS
+
+MAX_FILE_LINES = 5_000
+_GAP_BY_REASON = {
+    "denied": "{} is not readable with the service's privileges",
+    "link": "{} was not read, because it links to a private file of root",
+}
+
+
+@dataclass(slots=True)
+class _Output:
+    """Collects the lines of config.sh. Those of a reader come from the service's user, who can tamper with them."""
+
+    target: str = ""
+    process: str = ""
+    processes: list[str] = field(default_factory=list)
+    sources: list[Source] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    unseen: list[str] = field(default_factory=list)
+
+    def add(self, line: str) -> None:
+        keyword, _, rest = line.partition(" ")
+        if keyword == ">":
+            self._add_from_reader(rest)
+        elif keyword == "target":
+            self.target, self.process = rest.partition(" ")[2], ""
+        elif keyword == "proxy":
+            self.sources[-1].lines.append((0, rest))
+        elif keyword == "no-environment":
+            self.sources.pop()
+            self.unseen.append(f"the environment of {self.process} could not be read")
+        elif keyword == "more":
+            self.unseen.append(targets.describe_more(line))
+        elif process := targets.name_process(line):
+            self.process = process
+            self.processes.append(process)
+            self.sources.append(Source(target=self.target, name=f"Proxy variables of {process}"))
+
+    def _add_from_reader(self, line: str) -> None:
+        is_in_file = bool(self.sources) and self.sources[-1].modified is not None
+        match line.split(" ", 2):
+            case ["file", seconds, path] if _is_number(seconds):
+                owner = f" ({self.process})" if len(self.processes) > 1 or " of uid " in self.process else ""
+                name = sanitize_text(path) + (owner if self.process else "")
+                self.sources.append(Source(target=self.target, name=name, modified=int(seconds)))
+            case ["unread", "key", path]:
+                self.notes.append(f"{sanitize_text(path)} may hold keys or passwords, and was not read.")
+            case ["unread", reason, path] if reason in _GAP_BY_REASON:
+                self.unseen.append(_GAP_BY_REASON[reason].format(sanitize_text(path)))
+            case ["truncated"] if is_in_file:
+                self.unseen.append(f"only the first {MAX_FILE_LINES:,} lines of {self.sources[-1].name} were read")
+            case ["status", status] if status != "0":
+                self.unseen.append("reading the files timed out" if status == "137" else "some files could not be read")
+            case [number, _, *_] if _is_number(number) and is_in_file:
+                self.sources[-1].lines.append((int(number), line.partition(" ")[2]))
+
+
+def _is_number(text: str) -> bool:
+    return text.isascii() and text.isdecimal() and len(text) < 13  # noqa: PLR2004 - longer than any time
+
+
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> PrivateFacts:
+    """Raises ParseError."""
+    facts, lines = targets.split_permission(readings[-1].text)
+    output = _Output()
+    for line in lines:
+        output.add(line)
+    # Patterns can overlap, as those of dnsmasq do with what its main file includes.
+    sources = list({(source.target, source.name): source for source in output.sources}.values())
+    return facts.model_copy(
+        update={"sources": sources, "processes": output.processes, "notes": output.notes, "unseen": output.unseen}
+    )
+
+
+_PRINT_FILE = read_script(
+    __name__,
+    "config.print_file.sh",
+    KEY_FILES=targets.KEY_FILES,
+    PRINT_STATEMENTS=read_script(
+        __name__, "config.statements.awk", MAX_LINES=MAX_FILE_LINES, MAX_LINE_LENGTH=targets.MAX_LINE_LENGTH
+    ),
+)
+_SCRIPT = read_script(
+    __name__,
+    "config.sh",
+    SERVERS="\n".join(f"{server.process} {server.option} {server.defaults}" for server in SERVERS),
+    READ_CONFIG=READ_SERVER_ARGUMENTS + read_script(__name__, "config.read.sh", PRINT_FILE=_PRINT_FILE),
+)
+PROBE = Probe(
+    name="private_config",
+    question="How is a service configured?",
+    script=UNPRIVILEGED + targets.TARGET_FUNCTIONS + _SCRIPT,
+    parse=parse,
+    facts=PrivateFacts,
+    cost=Cost.HEAVY,
+    timeout=30.0,
+    max_bytes=8 * 1024 * 1024,
+    runs_alone=True,
+)

@@ -1,0 +1,45 @@
+# Prints the ends of the logs of each target.
+# shellcheck disable=SC2154 # set by prepare_logs
+
+# Turns the output of the log readers into this probe's. Only one program's lines are taken from syslog.
+# Arguments: the pid of that program, or nothing.
+print_lines() { awk -v pid="${1:-}" "$PRINT_TAIL"; }
+
+# Prints the rows of the files in which a service usually logs, even if it has stopped.
+# Arguments: its name.
+list_usual_logs() {
+  for usual in "$1.log" "$1/$1.log" "$1/$1-server.log" "$1/error.log" "$1/error_log"; do
+    print_file_row "$system_logs/$usual" 0
+  done
+}
+
+# Prints the logs of one target.
+# Arguments: its kind, its name.
+tail_target() {
+  processes=$(list_main_processes "$1" "$2")
+  printf '%s\n' "$processes" | while read -r main_pid main_uid; do
+    case $main_pid in
+      '') ;;
+      more) echo "more $main_uid" ;;
+      *) print_process "$main_pid" "$main_uid" ;;
+    esac
+  done
+  pids=$(printf '%s\n' "$processes" | sed -n 's/^\([0-9][0-9]*\) .*/\1/p')
+  case $1 in
+    unit) ! has_journal || print_journal "$MAX_BYTES" --since=-30d "--unit=$2" | print_lines ;;
+    container) ! has_journal || print_journal "$MAX_BYTES" --since=-30d "CONTAINER_ID_FULL=$2" _UID=0 | print_lines ;;
+    rootless) ! has_journal || print_journal "$MAX_BYTES" --since=-30d "CONTAINER_ID_FULL=$2" | print_lines ;;
+    *) for main_pid in $pids; do print_shared_logs "$main_pid" | print_lines "$main_pid"; done ;;
+  esac
+  {
+    for main_pid in $pids; do list_process_logs "$main_pid"; done
+    case $1 in
+      unit | process) list_usual_logs "${2%.service}" ;;
+      container) list_container_log "$2" ;;
+    esac
+  } 2>/dev/null | grep -vE "$KEY_FILES" | print_logs log "$MAX_BYTES" | print_lines
+}
+
+prepare_logs || exit 0
+for_each_target tail_target
+exit 0
