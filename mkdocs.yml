@@ -73,6 +73,7 @@ nav:
       - reference/commands.md
       - reference/slack.md
       - reference/show.md
+      - reference/private-reads.md
       - reference/names.md
       - reference/pods.md
       - reference/api.md

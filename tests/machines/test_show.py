@@ -32,3 +32,14 @@ def test_services_and_logs_agree_with_systemd(controller: Machine, machine: Mach
     (host,) = netdiag.json("show", machine.name, "logs", "10.7.0.2")["hosts"]
     line_count = int(machine.sh("journalctl -q | grep -c 10.7.0.2:5432"))
     assert sum(row["count"] for row in host["rows"] if row["section"] == "journal") == line_count
+
+
+def test_private_reads_find_a_unit_even_after_it_has_failed(controller: Machine, machine: Machine) -> None:
+    netdiag = Netdiag(controller)
+    netdiag.add(machine, gate=True)
+    machine.sh("echo 'allow private-reads' >>/etc/netdiag/limits; systemctl start nginx")
+    machine.run("systemd-run --wait --unit=cart sh -c 'echo pool exhausted, token=CANARY; exit 3'")
+    machine.sh("systemd-run --unit=relay -E http_proxy=http://bob:CANARY@proxy:3128 sleep 600; journalctl --sync")
+    assert "pool exhausted, token=***" in netdiag.cli("tail", machine.name, "cart").stdout
+    assert "http_proxy=http://***@proxy:3128" in netdiag.cli("show", machine.name, "config", "relay").stdout
+    assert "worker_connections" in netdiag.cli("show", machine.name, "config", "nginx").stdout

@@ -352,6 +352,12 @@
   output: "disconnected 0\nholds 7 1 1 1 0 0\ntype 7 1 tcp\npeer 7 1 tcp >a:1"
 - {program: '$1 == "holds" { print $2 }', input: "holds 7 <N>\n<N> -", output: "7\n<N>"}
 
+# Private reads
+- {program: 'ENVIRON["UNIT_GROUP"]', env: {UNIT_GROUP: /a}, input: "/proc/7/cgroup:0::/a/<N>\n/proc/8/cgroup:0::/ab", output: "7"}
+- {program: 'print "more", NR - most', vars: {most: 1}, input: "7 <N>\n8 <N>", output: "7 <N>\nmore 1"}
+- {program: 'print "truncated"', input: "# <N>\ninclude <N>.conf;", output: "2 include <N>.conf;\ninclude <N>.conf"}
+- {program: 'has_name++', input: "t reader log 0 /\nt\nt journal 0 999\nsent <N>\nt end", output: "log journal\n| sent <N>"}
+
 # Use of a real server
 - {program: '$1 == inode { print $2 }', vars: {inode: <N>}, input: "<N> 7 1", output: "7"}
 - program: '"others " (others ? "yes" : "no") ","'

@@ -34,6 +34,7 @@ _NO_ARGUMENTS = Arguments("", syntax.parse_nothing, collectors.collect_nothing)
 _IN_THREAD = Arguments("", syntax.parse_thread_command, collectors.collect_nothing)
 _TARGET = Arguments("TARGET", TargetSyntax(), collectors.collect_target)
 _TABLE = Arguments("TARGET [FILTER]", show_syntax.parse_table, collectors.collect_target)
+_PRIVATE_READ = Arguments("HOST SERVICE [FILTER]", private_syntax.parse, private_syntax.collect, single_host=True)
 _TARGET_FILTER = Arguments("[TARGET]", TargetSyntax(required=False), collectors.collect_filter)
 _CHANGE_FILTER = Arguments("[TARGET|ID]", TargetSyntax(required=False), collectors.collect_change_filter)
 _ID = Arguments("ID", control_syntax.parse_id)
@@ -130,10 +131,10 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="tail",
         word=CommandWord.TAIL,
-        group=HelpGroup.INSPECT,
+        group=HelpGroup.DIAGNOSE,
         label="Tail a service's log",
         example="tail web-1 nginx",
-        arguments=Arguments("HOST SERVICE [FILTER]", private_syntax.parse, private_syntax.collect),
+        arguments=_PRIVATE_READ,
         keywords=("tail !<exact-playbook> !drop|latency", "tail log|journal"),
         access=Access.POLICY_USER,
         handler=lambda bot, request: bot.runs.private_reads.answer(request.origin, request.command),
@@ -143,10 +144,10 @@ COMMANDS: tuple[CommandSpec, ...] = (
     CommandSpec(
         name="config",
         word=CommandWord.CONFIG,
-        group=HelpGroup.INSPECT,
-        label="Show a service's config file",
+        group=HelpGroup.DIAGNOSE,
+        label="Show a config file",
         example="show web-1 config nginx",
-        arguments=Arguments("HOST SERVICE [FILTER]", private_syntax.parse, private_syntax.collect),
+        arguments=_PRIVATE_READ,
         keywords=private_syntax.CONFIG_PATTERNS,
         access=Access.POLICY_USER,
         handler=lambda bot, request: bot.runs.private_reads.answer(request.origin, request.command),

@@ -4,10 +4,10 @@ from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.phrasing.collectors import find_target
 from bot.adapters.slack.phrasing.sentence import Kind, Sentence, Token
 from bot.adapters.slack.phrasing.vocabulary import DAEMONS
-from bot.adapters.slack.typed_names import TypedNames, UsageError, clean_word, looks_like_host
+from bot.adapters.slack.typed_names import AmbiguousCommand, TypedNames, UsageError, clean_word, looks_like_host
 from bot.adapters.slack.typed_text import split_words
 from bot.core.report.counts import MATCH_PARAM
-from bot.core.report.show_request import join_filter
+from bot.core.report.show_request import ShowRequest, join_filter
 from bot.core.show.private import PrivateKind, PrivateRequest
 from bot.probes._private.servers import NETWORK, find_server
 
@@ -29,6 +29,9 @@ def parse(word: CommandWord, text: str, names: TypedNames) -> Command:
 
 def build_command(word: CommandWord, target: str, words: list[str], names: TypedNames) -> Command:
     """`words` are the service and the filter. Raises RequestError."""
+    if target and not words and word is CommandWord.CONFIG:
+        commands = [ShowRequest(target, word.value, NETWORK).to_text(), ShowRequest(target, "services").to_text()]
+        raise AmbiguousCommand("Add the name of a service, or show the network's configuration.", (), commands)
     if not target or not words:
         raise UsageError(f'"{word}" needs a host and a service')
     if any(names.is_filler(typed) for typed in words[:2]) or words[0] in ("log", "logs", "file"):
@@ -43,4 +46,6 @@ def collect(sentence: Sentence) -> list[str]:
 
 
 def _may_be_service(token: Token) -> bool:
+    if token.word == "file":
+        return False
     return token.kind in (Kind.UNKNOWN, Kind.NAME) or token.word in DAEMONS or find_server(token.word) is not None

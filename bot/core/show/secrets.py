@@ -8,11 +8,11 @@ from collections.abc import Iterable, Iterator
 
 from bot.core.url_credentials import HIDDEN, hide_credentials
 
-_SECRET_WORD = (
-    r"pass(?:w(?:or)?d|phrase|code)|(?<![a-z])(?:pass|pw|auth|sid|pin|sig)s?(?![a-z])|requirepass|masterauth|basic_?auth"
+_TELLING_WORD = (
+    r"pass(?:w(?:or)?d|phrase|code)|(?<!by)pass(?![a-z])|(?<![a-z])(?:pw|auth|sid|pin|sig)s?(?![a-z])|masterauth|basic_?auth"
     r"|pwd|secret|token|keys?(?![a-z])|psk|credential|authorization|cookie|session_?id|sessid|signature|community"
 )
-_NAME = re.compile(rf"(?<![\w.-])[\w.-]{{0,64}}?(?:{_SECRET_WORD})[\w.-]{{0,64}}+", re.IGNORECASE)
+_NAME = re.compile(rf"(?<![\w.-])[\w.-]{{0,64}}?(?:{_TELLING_WORD})[\w.-]{{0,64}}+", re.IGNORECASE)
 _HARMLESS_NAME = re.compile(
     r"(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass\w*|auth_(?:type|request|basic)|\w+_cache_key|keys_zone"
     r"|.*[_.-](?:file|path|dir|size|timeout|ttl|len|length)|(?:syn|tcp_syn)cookies?|auth[.]log",
@@ -25,9 +25,11 @@ _LOGGED_VALUE = re.compile(r"\[[^\]]*\]|(?:(?:basic|bearer|digest|token)\s+)?\S+
 _HEADER_NAME = re.compile(r"cookie|authorization", re.IGNORECASE)
 _PROSE = re.compile(
     r"(?:a|an|and|at|authentication|by|changed?|does|error|exchange|expired|fail(?:ed|ure)|file|for|from|has|in|invalid"
-    r"|mismatch|missing|must|not|of|on|or|provided|refresh|rejected|request|required|the|to|too|verification|with)\b",
+    r"|mismatch|missing|must|not|of|on|or|provided|refresh|rejected|request|required|the|to|too|verification|with)"
+    r"[:,.]?(?!\S)",
     re.IGNORECASE,
 )
+_ERROR_MESSAGE = re.compile(r"Too many |No such |Permission denied|Connection (?:refused|reset|timed)|Invalid argument")
 _COPULA = re.compile(r"(?:is|was)\s+", re.IGNORECASE)
 _KEY_START = re.compile(r"-----BEGIN [\w ]*(?:PRIVATE KEY|Static key)[\w ]*-----")
 _SECRET_FORMS = re.compile(
@@ -59,7 +61,7 @@ def mask_config_lines(lines: Iterable[str]) -> Iterator[str]:
     follows_secret_name = False
     for line in _mask_key_blocks(lines):
         indent = len(line) - len(line.lstrip())
-        if secret_indent is not None and indent > secret_indent and line.strip():
+        if secret_indent is not None and (indent > secret_indent or not line.strip()):
             yield line[:indent] + HIDDEN
             continue
         if follows_secret_name and (value := re.match(r"\s*\"?value\"?:", line)):
@@ -123,6 +125,8 @@ def _find_logged_value(line: str, name: re.Match[str]) -> tuple[int, int] | None
     if separator is None:
         return None
     start = separator.end()
+    if _ERROR_MESSAGE.match(line, start):
+        return None
     if not separator[1]:  # a sentence, such as "Failed password for root", or an option
         start = copula.end() if (copula := _COPULA.match(line, start)) else start
         if _PROSE.match(line, start):

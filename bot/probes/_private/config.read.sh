@@ -35,7 +35,7 @@ print_file() {
 # Arguments: absolute pattern.
 print_pattern() {
   pattern=${1%/}
-  [ ! -d "$root$pattern" ] || pattern=$pattern/*
+  [ ! -d "$root$pattern" ] || pattern="$pattern/*"
   case $pattern in
     *[*?[]*) ;;
     *)

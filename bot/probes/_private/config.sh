@@ -79,4 +79,3 @@ print_target_config() {
 
 may_read configuration || exit 0
 for_each_target print_target_config
-exit 0

@@ -42,4 +42,3 @@ tail_target() {
 
 prepare_logs || exit 0
 for_each_target tail_target
-exit 0

@@ -95,7 +95,11 @@ async def slack(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Local
 
 @pytest.mark.integration
 @pytest.mark.asyncio(loop_scope="module")
-@pytest.mark.parametrize("spec", NAMED_COMMANDS, ids=lambda spec: spec.name)
+@pytest.mark.parametrize(
+    "spec",
+    [spec for spec in NAMED_COMMANDS if spec.name not in ("tail", "config")],  # see test_private_reads.py
+    ids=lambda spec: spec.name,
+)
 async def test_a_command_admits_exactly_the_users_of_its_access_level(slack: LocalSlack, spec: CommandSpec) -> None:
     text = {
         "propose": "propose web-1 module.load module=tcp_bbr because INC-42",

@@ -1,4 +1,4 @@
-"""Answers `tail` and `show HOST config`. Whether the request was a command, a mention or a click, only its user sees it."""
+"""Answers `tail` and `show HOST config`. Only the requester sees the answer, even to a mention or a click."""
 
 from dataclasses import dataclass
 

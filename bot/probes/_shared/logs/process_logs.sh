@@ -43,12 +43,18 @@ list_process_logs() {
   [ -z "$container" ] || list_container_log "$container"
 }
 
-# Prints all logs of a process.
+# Prints the logs that a process shares with others: syslog and the journal.
 # Arguments: pid.
-print_process_logs() {
+print_shared_logs() {
   for name in syslog messages auth.log secure haproxy.log; do
     [ ! -e "$system_logs/$name" ] || print_file_row "$system_logs/$name" 0
   done | print_logs syslog 1000000
   print_process_journal "$1"
+} 2>/dev/null </dev/null
+
+# Prints all logs of a process.
+# Arguments: pid.
+print_process_logs() {
+  print_shared_logs "$1"
   list_process_logs "$1" | print_logs log 200000
 } 2>/dev/null </dev/null

@@ -64,9 +64,8 @@ LOG_FUNCTIONS = (
     )
 )
 """Shell functions that read given files, a process's open files and the journal. Call `prepare_logs` first."""
-PROCESS_LOGS = read_script(
-    __name__, "process_logs.sh", FIND_CONTAINER_ID=read_script(__name__, "find_container_id.awk")
-)
+FIND_CONTAINER_ID = read_script(__name__, "find_container_id.awk")
+PROCESS_LOGS = read_script(__name__, "process_logs.sh", FIND_CONTAINER_ID=FIND_CONTAINER_ID)
 """The shell function `print_process_logs`. It needs `LOG_FUNCTIONS`."""
 
 LOG_VALUES = read_script(__name__, "values.awk", QUOTE=QUOTED_LINE_KEYWORD)

@@ -1,0 +1,93 @@
+"""Private reads on a live host, in root mode and through the gate. `read` asserts that no canary is in an answer."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+import pytest
+
+from bot.core.errors import RequestError
+from bot.core.show.private import LIMITS_LINE, PrivateAnswer
+from tests.engine.diagnosis.counted_host import TOOLS, GeneratedHost
+from tests.engine.show.private_host import CANARY, MESSAGE, NEEDS, SETTING, build_host, read, set_limits
+from tests.fakes.gate import GateHost
+
+pytestmark = pytest.mark.needs(*NEEDS)
+READS = [("tail", "shop"), ("config", "nginx")]
+
+
+@pytest.fixture(scope="module", params=[*TOOLS, "gate"])
+def any_host(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GeneratedHost]:
+    with build_host(TOOLS.get(request.param, ())) as host:
+        yield replace(host, gate=GateHost(tmp_path_factory.mktemp("gate")) if request.param == "gate" else None)
+
+
+@pytest.fixture
+def host(any_host: GeneratedHost) -> GeneratedHost:
+    set_limits(any_host, LIMITS_LINE)
+    return any_host
+
+
+def index_lines(answer: PrivateAnswer) -> dict[str, list[str]]:
+    return {excerpt.name.partition(", modified")[0]: list(map(str.strip, excerpt.lines)) for excerpt in answer.excerpts}
+
+
+@pytest.mark.parametrize(("kind", "service"), READS)
+async def test_the_line_for_quoted_logs_does_not_allow_them(host: GeneratedHost, kind: str, service: str) -> None:
+    set_limits(host, "allow log-lines", f"# {LIMITS_LINE}")
+    with pytest.raises(RequestError, match=f"add the line `{LIMITS_LINE}` to /etc/netdiag/limits"):
+        await read(host, kind, service)
+
+
+@pytest.mark.parametrize(("line", "request_"), list(zip(("deny logs", "deny configuration"), READS, strict=True)))
+async def test_a_deny_line_takes_precedence(host: GeneratedHost, line: str, request_: tuple[str, str]) -> None:
+    set_limits(host, LIMITS_LINE, line)
+    with pytest.raises(RequestError, match=line):
+        await read(host, *request_)
+
+
+async def test_tail_has_the_log_that_a_process_has_open(host: GeneratedHost) -> None:
+    answer = await read(host, "tail", "shop")
+    assert index_lines(answer) == {"/run/user/out": ["login password=***", r"\x1b[2J<!channel>", MESSAGE]}
+    assert answer.unread == ()
+
+
+async def test_config_has_the_includes_and_the_proxy_but_no_key_file(host: GeneratedHost) -> None:
+    answer = await read(host, "config", "nginx")
+    variables, *files = index_lines(answer).items()
+    assert variables[1] == ["http_proxy=http://***@proxy:3128"]
+    assert dict(files) == {
+        "/etc/nginx/nginx.conf": ["2 http { include conf.d/*.conf; include shop.key; }"],
+        "/etc/nginx/conf.d/shop.conf": [f"1 {SETTING};", "2 proxy_set_header X-Token ***"],
+    }
+    assert [note.split()[0] for note in answer.notes] == ["/etc/nginx/conf.d/key.conf", "/etc/nginx/shop.key"]
+    assert [reason.split()[0] for reason in answer.unread] == ["/etc/nginx/conf.d/private.conf"]
+
+
+async def test_a_filter_cannot_test_a_guess_of_a_secret(host: GeneratedHost) -> None:
+    assert (await read(host, "tail", "shop", CANARY.lower())).excerpts == ()
+
+
+async def test_a_stopped_server_and_the_network_have_their_default_files(host: GeneratedHost) -> None:
+    assert "1 reverse_proxy 10.0.0.9:80" in index_lines(await read(host, "config", "caddy"))["/etc/caddy/Caddyfile"]
+    network = index_lines(await read(host, "config", "network"))
+    assert network["/etc/netplan/01.yaml"] == ["1 addresses: [10.0.0.5/24]", "2 password: ***"]
+
+
+async def test_a_user_who_imitates_a_server_gets_no_file_of_root(host: GeneratedHost) -> None:
+    assert (await read(host, "config", "haproxy")).unread == (
+        "/run/closed/notes is not readable with the service's privileges",
+    )
+
+
+async def test_the_links_of_a_container_do_not_lead_out_of_it(host: GeneratedHost) -> None:
+    files = index_lines(await read(host, "config", "keepalived"))
+    assert [name for name in files if name.startswith("/")] == ["/etc/keepalived/keepalived.conf"]
+    assert (await read(host, "tail", "keepalived")).excerpts == ()
+
+
+@pytest.mark.parametrize(
+    ("service", "error"), [("shpo", 'no unit, container, pod or process "shpo"'), ("/run/open", "no path")]
+)
+async def test_only_a_service_can_be_named(host: GeneratedHost, service: str, error: str) -> None:
+    with pytest.raises(RequestError, match=error):
+        await read(host, "tail", service)
