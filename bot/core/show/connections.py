@@ -98,7 +98,7 @@ DIMENSIONS: Mapping[str, Callable[[Row], str]] = {
     "State": lambda row: str(row["state"]),
     "Process": lambda row: _name_process(row) or "without a process",
     "Port": _name_port,
-    "Peer": _name_peer,
+    "Peer": lambda row: f"with {_name_peer(row)}",
     "Namespace": lambda row: str(row["place"]),
 }
 

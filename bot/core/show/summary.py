@@ -19,9 +19,14 @@ Summary = Mapping[str, str]
 
 _CONNTRACK_DIMENSIONS: Mapping[str, Callable[[Row], Any]] = {
     "State": itemgetter("state"),
-    "Source": lambda row: str(row["source"]).rpartition(":")[0] or str(row["source"]),
-    "Destination": itemgetter("destination"),
+    "Source": lambda row: f"from {_remove_port(str(row['source']))}",
+    "Destination": lambda row: f"to {row['destination']}",
 }
+
+
+def _remove_port(end: str) -> str:
+    """An ICMP entry has no port, and its IPv6 address no brackets."""
+    return end.rpartition(":")[0] if end.startswith("[") or end.count(":") == 1 else end
 
 
 def summarize_rows(report: CountsReport) -> Summary:

@@ -11,6 +11,7 @@ from bot.core.errors import RequestError, closest_name
 from bot.core.gate.requests import MISSING_PROBE_REASON, REINSTALL_ADVICE
 from bot.core.hosts.host import Host, HostFailure, Transport
 from bot.core.people import AccountStatus
+from bot.core.report.counts import Row
 from bot.core.show import secrets
 from bot.core.show.fields import Fields, name_field, text_field
 from bot.core.show.filter_terms import parse_filter
@@ -47,7 +48,7 @@ async def authorize(store: StorePort, event: AuditEvent, account: AccountStatus,
     elif not is_in_policy:
         reason = "only users in the access policy (policy.yaml) may read logs and configuration files"
     if reason:
-        event = replace(event, kind="PrivateReadRefused", data={**event.data, "reason": reason})
+        event = AuditEvent("PrivateReadRefused", event.actor, event.at, None, {**event.data, "reason": reason})
     try:
         await store.append([event])
     except StoreUnavailable as error:
@@ -112,7 +113,7 @@ class PrivateReader:
         if not facts.is_allowed:
             raise RequestError(
                 f"private reads are off on {self.host.name}, because logs and configuration files can hold secrets. "
-                f"To allow them, add the line `{LIMITS_LINE}` to {LIMITS_PATH} on that host"
+                f"To allow them, add this line to {LIMITS_PATH} on that host: {LIMITS_LINE}"
             )
         if facts.refusal:
             raise RequestError(f"{self.host.name}: {facts.refusal}")
@@ -161,7 +162,7 @@ class PrivateReader:
                 yield "netdiag looked in the journal, /var/log, the container engine's files and the open files."
         elif not any(source.modified is not None for source in facts.sources):
             if facts.processes:
-                yield "netdiag knows no configuration file of this program, so only its proxy variables are shown."
+                yield "netdiag found no configuration file that it knows for this program."
             elif self.request.service != NETWORK:
                 yield "It has no running process."
 
@@ -173,7 +174,7 @@ class PrivateReader:
         # A log can be found both through a service's pid and through its name.
         unique_sources = {(labels.get(source.target, ""), source.name): source for source in sources}
         for (label, _), source in sorted(unique_sources.items(), key=lambda item: self._rank(item[1])):
-            rows = [
+            rows: list[Row] = [
                 {"file": source.name.partition(" ")[0], "number": number, "text": text}
                 for (number, _), text in zip(source.lines, _mask(source, is_tail=is_tail), strict=True)
             ]

@@ -7,7 +7,7 @@ if printf '%s\n' "$1" "$target" | grep -qE "$KEY_FILES"; then
   printf 'unread key %s\n' "$1"
   exit 0
 fi
-# Whoever can write to an included directory can link to one of root's private files.
+# A user who can write to an included directory can link to one of root's private files.
 if [ "$target" != "$1" ] && [ "$(id -u)" = 0 ]; then
   case "$details $target" in
     *' '??????????" $2"/*) ;;

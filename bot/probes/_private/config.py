@@ -25,6 +25,8 @@ class _Output:
 
     target: str = ""
     process: str = ""
+    is_repeated: bool = False
+    """Whether another target has already found this process."""
     processes: list[str] = field(default_factory=list)
     sources: list[Source] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
@@ -32,10 +34,18 @@ class _Output:
 
     def add(self, line: str) -> None:
         keyword, _, rest = line.partition(" ")
-        if keyword == ">":
-            self._add_from_reader(rest)
+        if process := targets.name_process(line):
+            self._start_process(process)
         elif keyword == "target":
-            self.target, self.process = rest.partition(" ")[2], ""
+            self.target, self.process, self.is_repeated = rest.partition(" ")[2], "", False
+        elif self.is_repeated:
+            return
+        elif keyword == ">":
+            self._add_from_reader(rest)
+        elif keyword == "overwritten":
+            self.notes.append(f"{self.process} has overwritten its environment, so proxy variables may be missing.")
+            if not self.sources[-1].lines:
+                self.sources.pop()
         elif keyword == "proxy":
             self.sources[-1].lines.append((0, rest))
         elif keyword == "no-environment":
@@ -43,8 +53,10 @@ class _Output:
             self.unseen.append(f"the environment of {self.process} could not be read")
         elif keyword == "more":
             self.unseen.append(targets.describe_more(line))
-        elif process := targets.name_process(line):
-            self.process = process
+
+    def _start_process(self, process: str) -> None:
+        self.process, self.is_repeated = process, process in self.processes
+        if not self.is_repeated:
             self.processes.append(process)
             self.sources.append(Source(target=self.target, name=f"Proxy variables of {process}"))
 
@@ -84,10 +96,10 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> PrivateFact
     )
 
 
-_PRINT_FILE = read_script(
+_READ_CONFIG = READ_SERVER_ARGUMENTS + read_script(
     __name__,
-    "config.print_file.sh",
-    KEY_FILES=targets.KEY_FILES,
+    "config.read.sh",
+    PRINT_FILE=read_script(__name__, "config.print_file.sh", KEY_FILES=targets.KEY_FILES),
     PRINT_STATEMENTS=read_script(
         __name__, "config.statements.awk", MAX_LINES=MAX_FILE_LINES, MAX_LINE_LENGTH=targets.MAX_LINE_LENGTH
     ),
@@ -96,7 +108,7 @@ _SCRIPT = read_script(
     __name__,
     "config.sh",
     SERVERS="\n".join(f"{server.process} {server.option} {server.defaults}" for server in SERVERS),
-    READ_CONFIG=READ_SERVER_ARGUMENTS + read_script(__name__, "config.read.sh", PRINT_FILE=_PRINT_FILE),
+    READ_CONFIG=_READ_CONFIG,
 )
 PROBE = Probe(
     name="private_config",

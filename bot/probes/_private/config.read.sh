@@ -71,6 +71,7 @@ print_main_file() {
   done
 }
 
+export PRINT_STATEMENTS
 set -f
 IFS=$line_break printed=$line_break option=$1
 shift

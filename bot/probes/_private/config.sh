@@ -44,18 +44,20 @@ print_default_files() {
   print_reader run_as_owner "$directory" "shift; $READ_CONFIG" - "$1"
 }
 
-# Prints the proxy variables of a process, and its files if netdiag knows it. Fails if it does not.
+# Prints the proxy variables of a process, and its files if netdiag knows it.
 # Arguments: pid, uid.
 print_process_config() {
   print_process "$1" "$2"
   if [ -r "/proc/$1/environ" ]; then
     tr '\n\000' '?\n' <"/proc/$1/environ" | grep -aiE '^(https?|ftp|all|no|grpc)_proxy=' | head -n 20 | cut -c 1-4000 |
       sed 's/^/proxy /'
+    # nginx, PostgreSQL and others write their title over the variables that they were started with.
+    ! tr '\n\000' '?\n' <"/proc/$1/environ" | head -n 1 | grep -qav '^[A-Za-z_][^ =]*=' || echo overwritten
   else
     echo no-environment
   fi
   # shellcheck disable=SC2154 # set by print_process
-  find_server "$process_name" || return
+  find_server "$process_name" || return 0
   # shellcheck disable=SC2086 # the table's patterns, with globbing off
   print_reader run_as_process "$1" "$READ_CONFIG" "$option" $defaults
 } 2>/dev/null

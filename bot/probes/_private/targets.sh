@@ -15,7 +15,8 @@ list_unit_pids() {
   unit_group=${unit_group#ControlGroup=}
   [ -n "$unit_group" ] || return 0
   set +f
-  printf '%s\n' /proc/[0-9]*/cgroup | xargs grep -sHF -- "$unit_group" | UNIT_GROUP=$unit_group awk -F: '
+  printf '%s\n' /proc/[0-9]*/cgroup | xargs grep -sHF -- "$unit_group" | UNIT_GROUP=$unit_group awk '
+    BEGIN { FS = ":" }
     ($2 == 0 || $3 == "name=systemd") && index($4 "/", ENVIRON["UNIT_GROUP"] "/") == 1 { print substr($1, 7) + 0 }'
 }
 

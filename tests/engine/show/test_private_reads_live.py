@@ -34,7 +34,7 @@ def index_lines(answer: PrivateAnswer) -> dict[str, list[str]]:
 @pytest.mark.parametrize(("kind", "service"), READS)
 async def test_the_line_for_quoted_logs_does_not_allow_them(host: GeneratedHost, kind: str, service: str) -> None:
     set_limits(host, "allow log-lines", f"# {LIMITS_LINE}")
-    with pytest.raises(RequestError, match=f"add the line `{LIMITS_LINE}` to /etc/netdiag/limits"):
+    with pytest.raises(RequestError, match=f"/etc/netdiag/limits on that host: {LIMITS_LINE}"):
         await read(host, kind, service)
 
 
@@ -91,3 +91,19 @@ async def test_the_links_of_a_container_do_not_lead_out_of_it(host: GeneratedHos
 async def test_only_a_service_can_be_named(host: GeneratedHost, service: str, error: str) -> None:
     with pytest.raises(RequestError, match=error):
         await read(host, "tail", service)
+
+
+@pytest.mark.needs("nginx")
+async def test_a_real_nginx_is_read_once_and_its_variables_are_not_reported_as_absent() -> None:
+    start = """
+    echo 'pid /run/nginx.pid; error_log /var/log/real.log notice; events {}' >/run/real.conf
+    http_proxy=http://proxy:3128 nginx -e /var/log/real.log -c /run/real.conf >/dev/null
+    until grep -qs master "/proc/$(cat /run/nginx.pid)/cmdline"; do sleep 0.1; done 2>/dev/null
+    """
+    with build_host() as host:
+        set_limits(host, LIMITS_LINE)
+        host.execute("sh", "-ec", start)
+        answer = await read(host, "config", "nginx")
+        assert sum(excerpt.name.startswith("/run/real.conf") for excerpt in answer.excerpts) == 1
+        assert sum("has overwritten its environment" in note for note in answer.notes) == 1
+        assert "/var/log/real.log" in index_lines(await read(host, "tail", "nginx"))

@@ -110,7 +110,7 @@ def test_the_summary_of_connections_shows_the_client_that_holds_most() -> None:
         "State: 1,009 ESTAB",
         "Process: 1,009 nginx",
         "Port: 1,009 inbound :80",
-        "Peer: 1,000 lb-1 (10.0.0.2), 1 10.0.1.0, 1 10.0.1.1, 1 10.0.1.2, 6 with 6 others",
+        "Peer: 1,000 with lb-1 (10.0.0.2), 1 with 10.0.1.0, 1 with 10.0.1.1, 1 with 10.0.1.2, 6 with 6 others",
     ]
     assert list_overview(report)["Connections"][0] == "1,000 x tcp ESTAB [::ffff:10.0.0.1]:80 ← lb-1 (10.0.0.2) nginx"
     assert len(count_host("connections", *host, "not peer=lb-1", peers=Peers({"10.0.0.2": "lb-1"})).rows) == 10

@@ -116,7 +116,7 @@ class DiagnosisCommands:
         self.active: ActiveRuns[RunOutcome] = ActiveRuns()
         self._posts = KeyedMessages(api, store)
         self._watching_users: list[str] = []
-        self.private_reads = PrivateReads(api, operations, directory, name)
+        self.private_reads: PrivateReads = PrivateReads(api, operations, directory, name)
 
     async def watch(self, job: Job) -> None:
         """Run a watch, or refuse it: waiting minutes for a turn would miss the fault."""

@@ -19,9 +19,9 @@ from bot.core.text import escape_line
 
 MAX_LINE_LENGTH = 400
 MAX_LOGS = 4
-MAX_TAIL_CHARACTERS = 1_200
-"""About one and a half phone screens, for all logs together."""
-MIN_TAIL_LINES = 3
+MAX_TAIL_CHARACTERS = 800
+"""About one phone screen, for all logs together."""
+MIN_TAIL_LINES = 2
 MAX_FILES = 20
 MAX_CONFIG_CHARACTERS = 6_000
 PRIVACY_NOTE = "Only you can see this, and it is not stored. Secrets that netdiag recognizes are shown as ***."
@@ -47,7 +47,8 @@ def build_private_answer(answer: PrivateAnswer) -> Message:
 def _fit_logs(excerpts: Sequence[Excerpt]) -> Iterator[tuple[str, list[str]]]:
     logs = excerpts[:MAX_LOGS]
     for log in logs:
-        yield log.name, _take_lines(log.lines[::-1], MAX_TAIL_CHARACTERS // len(logs), MIN_TAIL_LINES)[::-1]
+        newest_lines = _take_lines(log.lines[::-1], MAX_TAIL_CHARACTERS // len(logs), MIN_TAIL_LINES)
+        yield log.name, [f"• {line}" for line in reversed(newest_lines)]  # a phone wraps every line
 
 
 def _fit_files(excerpts: Sequence[Excerpt]) -> Iterator[tuple[str, list[str]]]:

@@ -65,8 +65,11 @@ def _build_message(report: CountsReport, sections: Sections) -> tuple[Message, b
         parts += render_summary(summary_lines)
         used_lines = sum(1 + len(f"{label}: {counts}") // PHONE_TEXT_COLUMNS for label, counts in summary_lines)
         overview = describe.list_overview(report) if describe.is_grouped(report) else sections
-        without_defaults = {name: lines for name, lines in overview.items() if name != describe.DEFAULTS_HEADING}
-        preview = _fit_to_screen(without_defaults or overview, MAX_SCREEN_LINES - used_lines)
+        # Next to the summary of several hosts, their listeners would push the headline off the screen.
+        is_crowded = bool(summary_lines) and len(report.hosts) > 1
+        minor_headings = (describe.DEFAULTS_HEADING, ": Listening") if is_crowded else (describe.DEFAULTS_HEADING,)
+        main_sections = {name: lines for name, lines in overview.items() if not name.endswith(minor_headings)}
+        preview = _fit_to_screen(main_sections or overview, MAX_SCREEN_LINES - used_lines)
         if preview != sections or len(notes) > MAX_GAPS:
             file_note = _describe_file(report, preview, sections)
     for heading, lines in preview.items():
@@ -97,7 +100,7 @@ def _render_difference(difference: Difference) -> Element:
 def _fit_to_screen(sections: Sections, screen_lines: int = MAX_SCREEN_LINES) -> Sections:
     """The first lines of the first sections. They take turns, so that a long one does not displace the others."""
     preview: dict[str, list[str]] = {heading: [] for heading in islice(sections, MAX_SECTIONS)}
-    free_lines = screen_lines - len(preview)
+    free_lines = screen_lines - 2 * len(preview)  # a heading and the margins of a code block
     for index in range(MAX_SCREEN_LINES):
         for heading, lines in preview.items():
             if index < len(sections[heading]) and (free_lines > 0 or not lines):
