@@ -338,6 +338,7 @@ EXEMPT_COMMANDS = frozenset({
     "diagnose", "hosts", "rollback",  # the same functions as `run`, `inventory list` and `revert`
     "runbooks",  # needs a host with declarations; it prints `Text` from `sanitize_text`
     "path",  # needs hosts that answer
+    "tail",  # needs a live host; tests/engine/show/test_private_reads_live.py has control characters in a log
     "audit export", "gate script",  # print a file, exact when piped: `terminal.print_file`
     "people add", "people remove",  # print a patch: `terminal.print_file`
     "backup", "restore", "migrate", "settings", "serve", "worker", "demo", "manual", "mcp",  # print no names

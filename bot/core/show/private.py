@@ -66,6 +66,8 @@ class PrivateAnswer(FrozenModel):
         line_count = sum(len(excerpt.lines) for excerpt in self.excerpts)
         if self.match:
             summary = f'{format_count(line_count, "line")} matching "{self.match}" in the {noun} of {self.service}'
+        elif self.excerpts:
+            summary = f"the {noun} of {self.service}"
         else:
-            summary = f"the {noun} of {self.service}" if self.excerpts else f"no {noun} of {self.service} was found"
+            summary = f"found no {noun} lines of {self.service}"
         return f"{self.host}: {summary}" + (" (incomplete)" if self.unread else "")

@@ -53,6 +53,11 @@ wait_for shop
 start $as_user /run/bin/haproxy /run/never -f /run/closed/notes >/dev/null
 wait_for haproxy
 
+# A pod whose container has exited.
+mkdir -p /var/log/containers /var/log/pods/web_cart-1_0/app
+echo '2030-01-01T00:00:00Z stderr F no database, secret: {CANARY}' >/var/log/pods/web_cart-1_0/app/0.log
+ln -s /var/log/pods/web_cart-1_0/app/0.log /var/log/containers/cart-1_web_app-{"0f" * 32}.log
+
 # A container whose links point to files and directories that only the host has.
 box=/run/box
 mkdir -p $box/bin $box/etc/keepalived $box/run $box/var/log

@@ -51,6 +51,12 @@ async def test_tail_has_the_log_that_a_process_has_open(host: GeneratedHost) -> 
     assert answer.unread == ()
 
 
+@pytest.mark.parametrize("name", ["web/cart-1", "cart-1"])
+async def test_tail_has_the_log_of_a_pod(host: GeneratedHost, name: str) -> None:
+    (log,) = (await read(host, "tail", name)).excerpts
+    assert log.lines == ("2030-01-01T00:00:00Z stderr F no database, secret: ***",)
+
+
 async def test_config_has_the_includes_and_the_proxy_but_no_key_file(host: GeneratedHost) -> None:
     answer = await read(host, "config", "nginx")
     variables, *files = index_lines(answer).items()
