@@ -205,6 +205,7 @@ findings:
         text: Recreate {c.label} with `-p {mapping}`
       - when: size(loopback) == 0 && !wrong_port
         text: Find out why the server has not started
+        command: tail {c.label}
         run: "{c.engine} logs --tail 50 {c.name}"
     explains: [connections-failing, path-not-listening, path-loopback-only, path-backend-closed]
     notes:

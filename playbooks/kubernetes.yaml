@@ -45,9 +45,8 @@ findings:
       - run: "curl -si --max-time 3 http://127.0.0.1:10256/healthz"
     manual_steps:
       # The pods' labels differ between distributions.
-      - text: >-
-          Find the kube-proxy pod on this node, and read its log. k3s and MicroK8s have no such pod, and log to the
-          journal
+      - text: Read kube-proxy's log. k3s and MicroK8s have no such pod, and log to the journal
+        command: tail kube-proxy
         run: kubectl get pods -A -o wide | grep kube-proxy
       - text: >-
           Fix what the log reports, such as a blocked route to the API server, then delete that pod to restart it, or

@@ -178,8 +178,11 @@ findings:
       - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
     manual_steps:
       - when: q.pid != 0
-        text: Check what the process is blocked on, and read its log
+        text: Check what the process is blocked on
         run: ps -L -p {q.pid} -o tid,stat,pcpu,wchan:30,comm
+      - when: q.pid != 0
+        text: Read its log
+        command: tail {q.process}
       - text: If it is busy rather than blocked, add workers or raise its CPU limit
       - text: Shift some traffic to another server until this one can keep up
     explains:

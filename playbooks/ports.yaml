@@ -251,7 +251,8 @@ findings:
     inspect:
       - {run: "ss -Htn state time-wait | wc -l", netns: id}
     manual_steps:
-      - text: List the destinations of these connections
+      - when: sockets > entries
+        text: List the destinations of these connections
         command: show connections state=time-wait
         run: ss -tn state time-wait | tail
         netns: id

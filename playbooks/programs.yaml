@@ -40,6 +40,7 @@ findings:
         command: show services {name}
         run: systemctl status {name}
       - text: Read its log
+        command: tail {name}
         run: journalctl -u {name} -n 50
     notes:
       - "A program that runs only inside a container is reported as missing."

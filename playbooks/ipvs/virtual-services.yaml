@@ -44,6 +44,7 @@ findings:
         text: >-
           Find out why the health check at {inhibited[0].health_check_at} fails. keepalived restores the weight when it
           passes
+        command: tail keepalived
         run: journalctl -u keepalived --since=-1h | tail -n 20
       - when: owner == "kube-proxy"
         text: >-
@@ -105,7 +106,11 @@ findings:
           {ipvs.tables[vs.netns].owner} on this node
       - when: health_checked
         text: Find out which health checks fail. keepalived adds each server again when its check passes
+        command: tail keepalived
         run: journalctl -u keepalived --since=-1h | tail -n 20
+      - when: health_checked
+        text: Look up the configured real servers. If one is healthy, reload keepalived
+        command: show config keepalived
       - when: "!orchestrated && !health_checked"
         text: Start the servers, or add them (ipvsadm -a)
     notes:

@@ -232,6 +232,7 @@ findings:
       - run: "nft list ruleset"
     manual_steps:
       - text: Remove vrrp_strict and no_accept from keepalived.conf, then restart keepalived
+        command: show config keepalived vrrp_strict,no_accept
         run: grep -rnE 'vrrp_strict|no_accept' /etc/keepalived
     explains: [packets-filtered, path-filtered]
     notes:

@@ -225,6 +225,7 @@ findings:
           - when: c.user == ""
             text: Find out why it stopped
           - text: Find out why it stopped (as {c.user})
+        command: tail {c.label}
         run: "{c.engine} logs --tail 20 {c.name}"
       - text:
           - when: d.actual == "stopped" && c.user == ""

@@ -120,6 +120,7 @@ findings:
         run: kubectl get endpointslices --all-namespaces
       - when: proven && d.owner == "keepalived"
         text: Remove vrrp_strict and no_accept from keepalived.conf, then restart keepalived
+        command: show config keepalived vrrp_strict,no_accept
         run: grep -rnE 'vrrp_strict|no_accept' /etc/keepalived
       - when: flow_route.tunnel != "" && flow_route.port == 0
         text: Allow IP protocol {flow_route.protocol} between the two ends of the tunnel, in both directions

@@ -104,6 +104,7 @@ findings:
     manual_steps:
       - when: resolved_down
         text: Find out why it stopped, then start it
+        command: tail systemd-resolved
         run: journalctl -u systemd-resolved -n 30
       - when: "!resolved_down"
         text: >-

@@ -258,6 +258,7 @@ findings:
     manual_steps:
       - when: s.process != ""
         text: Read the server's log, and check its connection limits, access rules and backends
+        command: tail {s.process}
         run: "journalctl -n 100 _COMM={s.process}"
       - text: See what the server sends before it closes
         run: "tcpdump -nAi any -c 40 host {s.client} and port {s.port}"

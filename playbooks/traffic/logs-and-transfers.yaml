@@ -56,10 +56,10 @@ findings:
     manual_steps:
       - when: l.log != "journal"
         text: Read the log
-        run: "tail -n 50 {l.log}"
+        command: tail {l.service}
       - when: l.log == "journal"
         text: Read the log
-        run: journalctl -n 50
+        command: show logs log=journal
     notes:
       - >-
         Errors that clients cause, such as failed logins and missing files, are not reported. Neither are failed health
@@ -176,7 +176,7 @@ findings:
       - text: Raise the limit in the service's configuration, or find out why the service is reaching it
       - when: l.log != "journal"
         text: Read the log
-        run: "tail -n 50 {l.log}"
+        command: tail {l.service}
     explains: [errors-logged]
     notes:
       - "If the logged message is an error returned by a remote server, that server is the one at its limit."

@@ -229,6 +229,7 @@ findings:
     manual_steps:
       - when: keepalived_log.source == "journal"
         text: Read what keepalived logged for each failover
+        command: tail keepalived
         run: journalctl --since=-10min -t Keepalived_vrrp | grep -v 'gratuitous ARP' | tail -n 30
       - when: keepalived_log.source.startsWith("/")
         text: Read what keepalived logged for each failover

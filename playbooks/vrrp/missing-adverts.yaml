@@ -217,6 +217,7 @@ findings:
       - {run: "ip -br address", netns: i.netns}
     manual_steps:
       - text: Check what is failing on this host and on {peers}
+        command: tail keepalived
         run: journalctl -u keepalived | tail -n 20
       - text: >-
           Fix the failure on at least one router. The usual cause is an interface without carrier or a failing health

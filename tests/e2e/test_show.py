@@ -35,6 +35,15 @@ def test_a_lead_links_to_its_topic(phone: Phone, demo: Demo) -> None:  # noqa: F
     phone.screenshot("menu")
 
 
+def test_a_next_step_is_a_button(phone: Phone) -> None:  # noqa: F811
+    ask(phone, "help", "Diagnose a host", "help")
+    answer = ask(phone, "path node-1 node-2:5999", "Next steps", "steps")
+    expect(answer).to_contain_text("/netdiag path node-1 node-2:5999")
+    answer.get_by_role("button", name="Show connections").click()
+    expect(phone.page.get_by_text(re.compile(r"\d+ listeners? matching")).last).to_be_attached(timeout=TIMEOUT_MS)
+    phone.screenshot("step-answer")
+
+
 @pytest.fixture
 def sweep(demo: Demo) -> dict[str, str]:
     """The demo's sweep, without the hosts that have other faults, and without a scheduled run."""

@@ -274,11 +274,13 @@ async def test_a_proven_cause_on_one_host_leaves_the_others_without_leads(findin
     ("path", "command"),
     [
         ("/etc/resolv.conf", "show web-1 dns"),
-        ("/etc/frr/ospfd.conf", "show web-1 routes"),
-        ("/etc/dnsmasq.d/lan.conf", "show web-1 services dnsmasq"),
+        ("/etc/frr/ospfd.conf", "show web-1 config frr"),
+        ("/etc/netplan/01.yaml", "show web-1 config network"),
+        ("/etc/systemd/system/shop.service.d/limits.conf", "show web-1 services shop"),
+        ("/etc/dnsmasq.d/lan.conf", "show web-1 config dnsmasq"),
     ],
 )
-def test_a_modified_file_links_to_the_state_that_it_configures(path: str, command: str) -> None:
+def test_a_modified_file_links_to_its_content_or_its_effect(path: str, command: str) -> None:
     facts = ConfigEditsFacts(seconds_ago={path: 30})
     (lead,) = list_leads(Snapshot("web-1", NOW, 1, "", {"config_edits": (facts,)}))
     assert (lead.summary, lead.command) == (f"{path} was modified 30 s ago", command)

@@ -37,7 +37,7 @@ def test_a_step_does_not_need_a_shell_for_what_netdiag_can_show() -> None:
 def test_every_show_command_has_a_topic_and_its_fields() -> None:
     for name, step in STEPS:
         words = "".join("1" if is_code else text for text, is_code in split_template(step.command)).split()
-        if words[:1] == ["show"]:
+        if words[:1] == ["show"] and words[1] != "config":
             TOPICS[words[1]].select(split_arguments(words[2:])[0])
             assert TOPICS[words[1]].has_namespaces or not step.netns, name
 
@@ -53,6 +53,8 @@ def test_slack_reads_the_commands_of_every_case_as_they_are_meant(playbook: str)
         assert command.target.partition("/")[0] == offered.target
         if offered.name == "path":
             assert parse_question(command.target, command.rest).namespace == offered.netns
+        elif command.word in (CommandWord.TAIL, CommandWord.CONFIG):
+            assert command.rest in offered.arguments[:2]
         elif command.word is CommandWord.SHOW:
             match, _ = split_arguments(offered.arguments[1:])
             assert (command.params.get("match", ""), command.params.get("netns", "")) == (match, offered.netns)

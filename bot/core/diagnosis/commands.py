@@ -14,6 +14,7 @@ from bot.core.visit.probe import Unknown
 
 _PROGRAM = re.compile(r"(?:^|[|;&]) *(?:nsenter -t \d+ -n )?(?:(?:watch -n|timeout) \S+ )?([\w-]+)")
 """The program of each command in a command line."""
+_LIVE_TOPICS = (("connections",), ("conntrack",), ("neighbors",), ("queues",))
 
 
 def render_manual_steps(rules: Iterable[ManualStepRule], variables: VariableValues) -> tuple[ManualStep, ...]:
@@ -34,6 +35,15 @@ def render_manual_steps(rules: Iterable[ManualStepRule], variables: VariableValu
                 step = ManualStep(say=step.say + note, command=step.command)
             steps.append(step)
     return tuple(steps)
+
+
+def postpone_live_step(step: ManualStep) -> ManualStep:
+    """The step for an event that is over, whose connections and queues can no longer be listed."""
+    if not step.command or ReadCommand.parse(step.command).arguments[:1] not in _LIVE_TOPICS:
+        return step
+    return ManualStep(
+        say=f"If it happens again, {step.say[:1].lower()}{step.say[1:]}", on=step.on, run=step.run, command=step.command
+    )
 
 
 def render_inspect_commands(rules: Iterable[InspectRule], variables: VariableValues) -> tuple[str, ...]:

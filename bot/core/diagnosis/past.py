@@ -10,6 +10,7 @@ from typing import Any
 
 from bot.core.cel.variables import VariableValues
 from bot.core.diagnosis.checks import CheckedItem, PlainFacts, bind_items, collect_evidence
+from bot.core.diagnosis.commands import postpone_live_step
 from bot.core.diagnosis.increase import read_totals, rebase_snapshot
 from bot.core.durations import DAY, format_duration
 from bot.core.graph import find_reachable
@@ -277,7 +278,7 @@ def _make_event(row: CheckedItem, rule: PastRule, past: PastFacts) -> Finding:
         relief=check.messages.resolved_text.render(row.variables),
         short=f"{period_text[0].upper()}{period_text[1:]}, {message}.",
         units=COUNTER_UNITS | {key: unit for key, unit in check.messages.units.items() if key in name_evidence},
-        by_hand=row.render_steps(),
+        by_hand=tuple(map(postpone_live_step, row.render_steps())),
         inspect=row.render_inspect(),
         period=past.period,
         traits=check.traits,

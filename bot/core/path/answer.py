@@ -153,12 +153,14 @@ class PathReport(_Value):
     """The sources of leads that could not be read, each with the reason."""
     unlogged: str = Field(default="", exclude_if=lambda reason: not reason)
     """Why the request is not in the audit log; empty if it is."""
-    other_steps: tuple[ManualStep, ...] = Field(default=(), exclude_if=lambda steps: not steps)
+    other_steps: tuple[ManualStep, ...] = Field(default=(), exclude=True)
     """The steps after `next_step`."""
 
     def document(self) -> Mapping[str, Any]:
-        """The JSON document."""
-        return self.model_dump(mode="json", by_alias=True)
+        """The JSON document. `steps` has the next steps, whether or not a cause was found."""
+        document = self.model_dump(mode="json", by_alias=True)
+        steps = [step.model_dump(mode="json") for step in list_manual_steps(self)]
+        return document | {"steps": steps} if steps else document
 
 
 EXIT_STATUS: Mapping[PathStatus, int] = {

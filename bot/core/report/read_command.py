@@ -3,7 +3,7 @@
 import shlex
 from dataclasses import dataclass
 
-READ_COMMANDS = ("diagnose", "diff", "history", "path", "show")
+READ_COMMANDS = ("diagnose", "diff", "history", "path", "show", "tail")
 """A playbook can offer only these, because a button runs its command without a confirmation."""
 _NETNS_PREFIX = "netns="
 

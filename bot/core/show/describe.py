@@ -30,7 +30,7 @@ def summarize_topic(report: CountsReport) -> str:
     elif kinds:
         summary = ", ".join(_format_amount(count, kind) for kind, count in kinds.items()) + matching
     elif report.known:
-        summary = f"nothing in {report.thing}{matching}"
+        summary = ("no firewall rules" if report.thing == "firewall" else f"nothing in {report.thing}") + matching
     else:
         return f"{report.subject}: {report.thing} unknown"
     suffix = "" if all(host.is_complete for host in report.hosts) else " (incomplete)"

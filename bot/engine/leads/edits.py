@@ -1,33 +1,24 @@
 """Finds the recently modified configuration files, and what each of them could affect."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 from bot.core.report.leads import Area, Lead, LeadKind, Relevance, build_lead, format_age
 from bot.core.report.show_request import ShowRequest
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.config_edits import ConfigEditsFacts
 
-
-@dataclass(frozen=True, slots=True)
-class _Subject:
-    """What a file configures: the topic that shows its effect, or a daemon."""
-
-    area: Area
-    topic: str = ""
-    daemon: str = ""
-
-
-_SUBJECT_BY_PREFIXES = {
-    ("gai", "hosts", "nsswitch", "resolv", "systemd/resolved"): _Subject(Area.DNS, "dns"),
-    ("firewalld", "nftables", "ufw", "docker"): _Subject(Area.FIREWALL, "firewall"),
-    ("cni", "netplan", "network", "NetworkManager", "systemd/network"): _Subject(Area.ROUTING, "interfaces"),
-    ("bird", "frr", "openvpn"): _Subject(Area.ROUTING, "routes"),
-    ("keepalived",): _Subject(Area.ROUTING, daemon="keepalived"),
-    ("bind",): _Subject(Area.DNS, daemon="named"),
-    ("dnsmasq",): _Subject(Area.DNS, daemon="dnsmasq"),
-    ("unbound",): _Subject(Area.DNS, daemon="unbound"),
+_AREA_BY_PREFIXES = {
+    ("bind", "dnsmasq", "gai", "hosts", "nsswitch", "resolv", "systemd/resolved", "unbound"): Area.DNS,
+    ("docker", "firewalld", "nftables", "ufw"): Area.FIREWALL,
+    ("bird", "cni", "frr", "keepalived", "net", "NetworkManager", "openvpn", "systemd/network"): Area.ROUTING,
 }
+"""Any other file is that of a server."""
+_TOPIC_BY_PREFIXES = {
+    ("gai", "hosts", "nsswitch", "resolv", "systemd/resolved"): "dns",
+    ("cni",): "interfaces",
+    ("openvpn",): "routes",
+}
+"""The state that a file configures, if `config` does not read it."""
 
 
 def find_edit_leads(snapshot: Snapshot) -> Iterator[Lead]:
@@ -36,22 +27,26 @@ def find_edit_leads(snapshot: Snapshot) -> Iterator[Lead]:
     if not isinstance(facts, ConfigEditsFacts):
         return
     for path, seconds_ago in facts.seconds_ago.items():
-        subject = _find_subject(path.removeprefix("/etc/"))
-        if subject is None:
-            continue
-        show = ShowRequest(snapshot.host, subject.topic or "services", subject.daemon)
-        lead = build_lead(LeadKind.CHANGE, f"{path} was modified {format_age(seconds_ago)}", show, Relevance.LOW)
-        program = subject.daemon if subject.area is Area.SERVER else ""
-        yield lead.model_copy(update={"seconds_ago": seconds_ago, "area": subject.area, "program": program})
+        name = path.removeprefix("/etc/")
+        area = next((area for prefixes, area in _AREA_BY_PREFIXES.items() if name.startswith(prefixes)), Area.SERVER)
+        program = _find_program(name)
+        if program or area is not Area.SERVER:
+            text = f"{path} was modified {format_age(seconds_ago)}"
+            lead = build_lead(LeadKind.CHANGE, text, _choose_request(snapshot.host, name, program), Relevance.LOW)
+            server = program if area is Area.SERVER else ""
+            yield lead.model_copy(update={"seconds_ago": seconds_ago, "area": area, "program": server})
 
 
-def _find_subject(path: str) -> _Subject | None:
-    """None for a file of sysctls, which have leads of their own, and for one of systemd itself."""
-    for prefixes, subject in _SUBJECT_BY_PREFIXES.items():
-        if path.startswith(prefixes):
-            return subject
-    if path.startswith("systemd/system/") and ".service" in path:
-        return _Subject(Area.SERVER, daemon=path.partition(".service")[0].rpartition("/")[2])
-    if path.startswith(("sysctl", "systemd")):
-        return None
-    return _Subject(Area.SERVER, daemon=path.partition("/")[0].partition(".")[0])
+def _find_program(name: str) -> str:
+    """Empty for a file of sysctls, which have leads of their own, and for one of systemd itself."""
+    if name.startswith("systemd/system/") and ".service" in name:
+        return name.partition(".service")[0].rpartition("/")[2]
+    if name.startswith(("net", "NetworkManager", "systemd/network")):
+        return "network"
+    return "" if name.startswith(("sysctl", "systemd")) else name.partition("/")[0].partition(".")[0]
+
+
+def _choose_request(host: str, name: str, program: str) -> ShowRequest:
+    if topic := next((topic for prefixes, topic in _TOPIC_BY_PREFIXES.items() if name.startswith(prefixes)), None):
+        return ShowRequest(host, topic)
+    return ShowRequest(host, "services" if name.startswith("systemd/system/") else "config", program)

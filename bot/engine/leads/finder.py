@@ -21,7 +21,7 @@ from bot.engine.leads import history, services, traffic
 from bot.engine.leads.causes import choose_minimums, find_explanation, is_partial, list_unexplained
 from bot.engine.leads.edits import find_edit_leads
 from bot.engine.leads.failures import Failure, describe_trace, group_by_host, omit_unrelated
-from bot.engine.leads.listeners import find_neighbor_leads, list_servers
+from bot.engine.leads.listeners import find_neighbor_leads, list_servers, suggest_private_reads
 from bot.engine.leads.sysctls import choose_sysctl_probe, find_sysctl_leads
 from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
 from bot.engine.trends.config_history import load_changes
@@ -110,6 +110,8 @@ class _Search:
 
     leads: list[Lead] = field(default_factory=list)
     unread: list[str] = field(default_factory=list)
+    servers: set[str] = field(default_factory=set)
+    """The programs that are listening on a failing port."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -177,9 +179,11 @@ class LeadFinder:
         leads = [*report.leads, *(lead for search in searches.values() for lead in search.leads)]
         unread = tuple(f"{name}: {reason}" for name, search in searches.items() for reason in search.unread)
         seconds = self._add_elapsed(report.seconds, started)
-        return report.model_copy(
-            update={"leads": select_leads(leads, minimum), "leads_unread": unread, "seconds": seconds}
-        )
+        update = {"leads": select_leads(leads, minimum), "leads_unread": unread, "seconds": seconds}
+        if report.next_step and report.broken_at and report.broken_at in searches:
+            server_steps = suggest_private_reads(report.broken_at, searches[report.broken_at].servers)
+            update["other_steps"] = (*report.other_steps, *server_steps)
+        return report.model_copy(update=update)
 
     def _add_elapsed(self, seconds: float, started: datetime) -> float:
         return round(seconds + (self.observer.clock.now() - started).total_seconds(), 3)
@@ -208,8 +212,9 @@ class LeadFinder:
         visit = await observer.visit_with(host, [*question.probes], variant=question.sysctl_probe, window=window)
         if isinstance(visit, HostFailure):
             return _Search(unread=[f"units, logs and sysctls ({visit.reason})"])
-        leads = omit_unrelated(list_leads(visit), question.failures, list_servers(visit, question.failures))
-        return _Search([*leads, *find_neighbor_leads(visit, question.failures)], _list_unread(visit))
+        servers = list_servers(visit, question.failures)
+        leads = omit_unrelated(list_leads(visit), question.failures, servers)
+        return _Search([*leads, *find_neighbor_leads(visit, question.failures)], _list_unread(visit), servers)
 
     async def _add_history(self, host: str, leads: list[Lead]) -> list[Lead]:
         """Raises StoreUnavailable."""

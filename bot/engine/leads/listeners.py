@@ -1,19 +1,32 @@
 """Relates the TCP listeners of a host to a failure."""
 
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Iterable, Iterator, Sequence
 
 from bot.core.report.leads import Lead, LeadKind, Relevance, build_lead
+from bot.core.report.report import ManualStep
 from bot.core.report.show_request import ShowRequest
 from bot.core.text import format_first_names
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.leads.failures import Failure
 from bot.probes._listings import queues
+from bot.probes._private.servers import find_server
+
+_PROCESS_NAME = re.compile(r"\w[\w.@-]*", re.ASCII)
 
 
 def list_servers(snapshot: Snapshot, failures: Sequence[Failure]) -> set[str]:
     """The names of the programs that are listening on a failing port."""
     listeners = (queue for failure in failures for queue in _list_listeners(snapshot, failure.port))
     return {queue.process.partition("[")[0] for queue in listeners if queue.process}
+
+
+def suggest_private_reads(host: str, servers: Iterable[str]) -> Iterator[ManualStep]:
+    """The steps for a server that accepts connections, but does not serve them."""
+    for server in sorted(filter(_PROCESS_NAME.fullmatch, servers))[:1]:
+        yield ManualStep(say=f"Read the log of {server}", command=ShowRequest(host, "tail", server).to_text())
+        if find_server(server):
+            yield ManualStep(say="Check its configuration", command=ShowRequest(host, "config", server).to_text())
 
 
 def find_neighbor_leads(snapshot: Snapshot, failures: Sequence[Failure]) -> Iterator[Lead]:

@@ -34,10 +34,13 @@ _ROUTINE_MINIMUM = {
     "nf_conntrack_tcp_timeout_established": 7200, "nf_conntrack_tcp_timeout_time_wait": 30, "optmem_max": 10_240,
     "rmem_default": 131_072, "rmem_max": 131_072, "somaxconn": 1024, "tcp_fin_timeout": 10, "tcp_keepalive_intvl": 5,
     "tcp_keepalive_probes": 3, "tcp_keepalive_time": 30, "tcp_notsent_lowat": 16_384, "tcp_retries2": 5,
-    "tcp_rmem": 1_048_576, "tcp_syn_retries": 2, "tcp_synack_retries": 2, "tcp_wmem": 1_048_576, "udp_rmem_min": 4096,
+    "tcp_rmem": 524_288, "tcp_syn_retries": 2, "tcp_synack_retries": 2, "tcp_wmem": 524_288, "udp_rmem_min": 4096,
     "udp_wmem_min": 4096, "unres_qlen_bytes": 65_536, "wmem_default": 131_072, "wmem_max": 131_072,
 }  # fmt: skip
-"""Limits and timeouts are routinely tuned to this value or above. For a range, it is the width."""
+"""Limits and timeouts are routinely tuned to this value or above. For a range, it is the width.
+
+The kernel itself lowers tcp_rmem and tcp_wmem on a host with little memory.
+"""
 _AREA_BY_PATTERN = {
     r"netfilter|bridge-nf|\.vs\.": Area.FIREWALL,
     r"syn|somaxconn|local_port|reserved_ports|abort_on|_tw_|timestamps|tcp_ecn|fastopen|fin_timeout": Area.HANDSHAKE,

@@ -32,6 +32,19 @@ _COMMON_COUNTERS = (
     "Ip6InNoRoutes", "rx_dropped", "invalid",
 )  # fmt: skip
 """Scanners, broadcasts and clients that vanish raise these too."""
+_TOPIC_BY_COUNTER = {
+    "Listen": ("queues", ""),
+    "ReversePathFilter": ("sysctls", "rp_filter"),
+    "ArpFilter": ("sysctls", "arp_filter"),
+    "NoRoutes": ("routes", ""),
+    "Icmp": ("routes", ""),
+    "Frag": ("interfaces", ""),
+    "TooBig": ("interfaces", ""),
+    "Reasm": ("interfaces", ""),
+    "AddrErrors": ("interfaces", ""),
+    "Udp": ("connections", "udp"),
+}
+"""By a part of the counter's name."""
 _DROPPING_QDISCS = ("tbf", "htb", "cake", "fq_codel")
 """These drop packets on purpose, to slow a sender down."""
 
@@ -42,7 +55,7 @@ def find_counter_leads(snapshot: Snapshot) -> Iterator[Lead]:
     protocols = snapshot.facts("tcp_ext")
     if isinstance(protocols, TcpExtFacts):
         for netns, counters in protocols.namespaces.items():
-            show = ShowRequest(host, "connections", netns=labels.get(netns, netns))
+            show = ShowRequest(host, *_choose_topic(counters.delta), netns=labels.get(netns, netns))
             yield from _report_increase("Protocol", counters.delta, protocols.seconds, show)
     links = snapshot.facts("links")
     if isinstance(links, LinksFacts):
@@ -65,6 +78,12 @@ def find_counter_leads(snapshot: Snapshot) -> Iterator[Lead]:
                 )
                 show = ShowRequest(host, "interfaces", queue.device, labels.get(queue.netns, queue.netns))
                 yield build_lead(LeadKind.COUNTER, text, show, relevance)
+
+
+def _choose_topic(deltas: Mapping[str, int]) -> tuple[str, str]:
+    """The topic and the filter for the state behind the first counter that a lead names."""
+    name = next((name for name in (*_RARE_COUNTERS, *_COMMON_COUNTERS) if deltas.get(name)), "")
+    return next((topic for part, topic in _TOPIC_BY_COUNTER.items() if part in name), ("connections", ""))
 
 
 def _report_increase(subject: str, deltas: Mapping[str, int], seconds: float, show: ShowRequest) -> Iterator[Lead]:

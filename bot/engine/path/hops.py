@@ -192,7 +192,8 @@ def _target_container(finding: Finding, namespace: NamespaceRef, container: Flow
 def _add_namespace(text: str, namespace: NamespaceRef) -> str:
     command = ReadCommand.parse(text)
     topic = find_topic(command.arguments[0]) if command.name == "show" and command.arguments else None
-    if command.target != namespace.host or (topic and not topic.has_namespaces):
+    has_namespaces = command.name == "path" or (topic is not None and topic.has_namespaces)
+    if command.target != namespace.host or not has_namespaces:
         return text
     return replace(command, netns=namespace.label).to_text()
 

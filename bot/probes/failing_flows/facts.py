@@ -1,11 +1,12 @@
 """Defines the facts of the `failing_flows` probe."""
 
+import re
 from typing import Annotated
 
 from pydantic import Field, computed_field
 
 from bot.core.text import format_count
-from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, PartialFacts
+from bot.core.visit.probe import NULL_MEANS_ABSENT, PartialFacts
 from bot.core.visit.units import Bytes, Milliseconds, PerSecond, Seconds
 from bot.probes._shared.derived import DerivedFacts
 from bot.probes._shared.flow_labels import format_endpoint
@@ -250,7 +251,7 @@ class FullServer(DerivedFacts):
         return _CLIENT_LIMIT_BY_PROCESS.get(self.process, "its maximum number of connections")
 
 
-class LoggedLimit(Facts):
+class LoggedLimit(DerivedFacts):
     """A recent log message about a limit on connections, workers or open files, or about a network error."""
 
     log: str
@@ -267,6 +268,14 @@ class LoggedLimit(Facts):
     """The container that writes the log; empty if there is none, or it is not known."""
     crashed_peer: str = ""
     """The container of the same Compose project that last exited with an error; empty if none is known."""
+
+    @computed_field
+    @property
+    def service(self) -> str:
+        """The name for `tail`: the container, or the program that the log is named after. Empty for a shared log."""
+        match = re.match(r"/var/log/(\w[\w-]*)(?:/|[.]log$)", self.log, re.ASCII)
+        name = match[1] if match and match[1] not in ("auth", "daemon", "kern", "user", "pods", "containers") else ""
+        return self.container or name
 
 
 class LimitedTransfer(DerivedFacts):

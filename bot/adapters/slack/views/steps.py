@@ -74,12 +74,14 @@ def build_command_buttons(texts: Sequence[str]) -> Iterator[Element]:
         suffix = f".{len(used_topics)}" if topic in used_topics else ""
         used_topics.append(topic)
         action = f"{SHOW_ACTION_PREFIX}{sanitize_text(topic, 40)}{suffix}"
-        yield build_button(action, sanitize_text(label, MAX_LABEL_LENGTH), text, accessibility_label=text)
+        yield build_button(action, sanitize_text(label, MAX_LABEL_LENGTH), text)
 
 
 def _label(command: ReadCommand) -> str:
     if command.name == "path" and "--capture" in command.arguments:
         return "Capture headers"
+    if command.name == "show" and command.arguments[:1] == ("config",):
+        return " ".join(("Show", *command.arguments[1:2], "config"))
     if command.name == "diagnose":
         return f"Diagnose {command.target}"
     return " ".join((_LABELS.get(command.name, command.name.capitalize()), *command.arguments[:1]))
