@@ -107,8 +107,7 @@ accuracy:  #: inject generated faults into a site, and grade netdiag's answers; 
 	@$(AS_ROOT) .venv/bin/python -m tests.accuracy $(ARGS)
 
 bench:  #: run the benchmarks of docs/benchmarks.md
-	@.ci/setup system
-	@.ci/setup containers
+	@.ci/setup bench
 	@$(AS_ROOT) .venv/bin/python -m benchmarks $(ARGS)
 
 image:  #: build the image without Docker, run it and check its health

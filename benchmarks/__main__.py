@@ -36,7 +36,7 @@ class Outcome:
 def main(argv: Sequence[str] | None = None) -> int:
     args = _parse_arguments(argv)
     if args.list:
-        print("\n".join(f"{name:10} {import_module(f'benchmarks.{name}').TITLE}" for name in list_benchmarks()))
+        print("\n".join(f"{name:15} {import_module(f'benchmarks.{name}').TITLE}" for name in list_benchmarks()))
         return 0
     unknown_names = [name for name in args.names if name not in list_benchmarks()]
     page = _read_page(args.update)

@@ -10,13 +10,19 @@ import resource
 import secrets
 import subprocess
 import sys
+import time
 from collections.abc import Mapping, Sequence
+from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
 from benchmarks._busy_host import HostSize, start_processes
+from benchmarks._diagnose import run_diagnosis
+from benchmarks._host_files import mount_private_files
+from benchmarks._node_exporter import measure_node_exporter
 from benchmarks._router import start_routing
+from benchmarks._sshd import SshdFleet, hide_startup_files
 
 SHELL_LOOP = "for i in $(ps aux |awk '{print $2}');do echo $i;ls -l /proc/$i/fd |awk '/socket/' |wc -l;done"
 WINDOW_SECONDS = 0.3
@@ -29,10 +35,36 @@ def measure_loop() -> dict[str, float]:
     return {"cpu": cpu_ms}
 
 
-def measure_program(program: str) -> dict[str, float]:
+def measure_program(program: str) -> dict[str, Any]:
     """Measure a program that the caller composed, such as the visit of an earlier release."""
-    cpu_ms, _ = _measure_cpu(["sh"], program.encode())
-    return {"cpu": cpu_ms}
+    pid_before = _read_last_pid()
+    cpu_ms, stdout = _measure_cpu(["sh"], program.encode())
+    return {"cpu": cpu_ms, "processes": _read_last_pid() - pid_before, "stdout": stdout.decode("latin-1")}
+
+
+def _read_last_pid() -> int:
+    return int(Path("/proc/loadavg").read_text().split()[-1])
+
+
+def measure_diagnosis(checkout: str, cgroup: str) -> dict[str, float]:
+    """Measure all that `netdiag diagnose` from this source tree makes the host do, including its sshd."""
+    sshd = _start_sshd(cgroup)
+    cpu_before = sshd.cpu_seconds()
+    diagnosis = run_diagnosis(Path(checkout), sshd.write_inventory(), "web-1", f"--window={WINDOW_SECONDS}")
+    if diagnosis.status != 0:
+        raise RuntimeError(f"expected a healthy host, which gets the visit for leads: {diagnosis.text}")
+    while len(Path(cgroup, "cgroup.procs").read_text().split()) > 1:  # the session is still ending
+        time.sleep(0.05)
+    _reap_orphans()  # or their CPU time would be added to the next measurement
+    return {"cpu": (sshd.cpu_seconds() - cpu_before) * 1e3}
+
+
+@cache
+def _start_sshd(cgroup: str) -> SshdFleet:
+    hide_startup_files()
+    directory = Path("/run/sshd")
+    directory.mkdir()
+    return SshdFleet(directory, 1, Path(cgroup))
 
 
 def measure_visit(playbooks: Sequence[str], shell: str = "sh", *, gate: bool = False) -> dict[str, Any]:
@@ -126,6 +158,7 @@ def _reap_orphans() -> None:
 
 def main() -> None:
     size = HostSize(**json.loads(sys.argv[1]))
+    mount_private_files()
     start_processes(size)
     if size.conntrack:
         start_routing(size.conntrack)
@@ -133,6 +166,8 @@ def main() -> None:
         "loop": measure_loop,
         "visit": measure_visit,
         "program": measure_program,
+        "diagnosis": measure_diagnosis,
+        "node_exporter": measure_node_exporter,
         "counted": count_resources,
     }
     for line in sys.stdin:

@@ -3,29 +3,37 @@
 import os
 import subprocess
 import sys
+from collections.abc import Iterable
+from compileall import compile_dir
 from pathlib import Path
 
 from benchmarks._namespace import ROOT
 
-RELEASES = {"0.3.0.dev0": "a801793f", "0.3.0": "fa64b8e7"}
+RELEASES = {"0.3.0.dev0": "a801793f", "0.3.0": "fa64b8e7", "0.4.0": "517cfc4b"}
+PREVIOUS_RELEASE = "0.4.0"
+THIS_VERSION = "This version"
 
 
-def has_history() -> bool:
-    command = ["git", "cat-file", "-e"]
-    return all(
-        subprocess.call([*command, commit], cwd=ROOT, stderr=subprocess.DEVNULL) == 0 for commit in RELEASES.values()
-    )
+def missing_history() -> str | None:
+    """Why the releases cannot be extracted, or None."""
+    for commit in RELEASES.values():
+        if subprocess.call(["git", "cat-file", "-e", commit], cwd=ROOT, stderr=subprocess.DEVNULL):
+            return "the Git history is incomplete"
+    return None
 
 
-def extract_releases(directory: Path) -> dict[str, Path]:
-    """The source tree of each release, and this one."""
+def extract_releases(directory: Path, versions: Iterable[str] = RELEASES) -> dict[str, Path]:
+    """The source tree of each release, with its bytecode, and this one."""
     checkouts = {}
-    for version, commit in RELEASES.items():
+    for version in versions:
         checkouts[version] = directory / version
         checkouts[version].mkdir()
-        archive = subprocess.check_output(["git", "archive", commit], cwd=ROOT)
+        archive = subprocess.check_output(["git", "archive", RELEASES[version]], cwd=ROOT)
         subprocess.run(["tar", "-x"], cwd=checkouts[version], input=archive, check=True)
-    return {**checkouts, "This version": ROOT}
+    checkouts[THIS_VERSION] = ROOT
+    for checkout in checkouts.values():
+        compile_dir(checkout / "bot", quiet=1)
+    return checkouts
 
 
 def run_python(checkout: Path, *arguments: str) -> str:

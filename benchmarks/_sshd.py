@@ -5,6 +5,7 @@ process. Requests and answers are lines of JSON. On a machine with cgroup v2, th
 one cgroup, which counts the CPU time of the hosts' side.
 """
 
+import getpass
 import json
 import shutil
 import socket
@@ -112,11 +113,11 @@ class SshdFleet:
         process = self._clients[peer]
         assert process.stdin is not None
         assert process.stdout is not None
-        cpu_before = self._cpu_used()
+        cpu_before = self.cpu_seconds()
         process.stdin.write(json.dumps({"mode": mode, "program": program}) + "\n")
         process.stdin.flush()
         sample: dict[str, float] = json.loads(process.stdout.readline())
-        return {**sample, "hosts": self._cpu_used() - cpu_before}
+        return {**sample, "hosts": self.cpu_seconds() - cpu_before}
 
     def stop(self) -> None:
         """Stop all clients."""
@@ -126,7 +127,16 @@ class SshdFleet:
             process.wait(120)
         self._clients.clear()
 
-    def _cpu_used(self) -> float:
+    def write_inventory(self) -> Path:
+        """Write an inventory with the first host as web-1, and return its path."""
+        host = {"address": host_address(0), "port": PORT, "user": getpass.getuser(), "sudo": False}
+        host |= {"key": str(self.directory / "id"), "known_hosts": str(self.directory / "known_hosts")}
+        path = self.directory / "hosts.yaml"
+        path.write_text(json.dumps({"hosts": {"web-1": host}}))
+        return path
+
+    def cpu_seconds(self) -> float:
+        """The CPU time of the hosts' side so far. 0 without a cgroup."""
         if self._cgroup is None:
             return 0.0
         words = (self._cgroup / "cpu.stat").read_text().split()

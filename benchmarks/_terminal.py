@@ -1,6 +1,5 @@
 """Times `netdiag diagnose` against a real sshd. Runs as process 1 of its own namespaces; each input line is one run."""
 
-import getpass
 import json
 import os
 import resource
@@ -45,10 +44,7 @@ def main() -> None:
     # The machine's DNS server has no route in this namespace, which netdiag would report and trace.
     (directory / "resolv.conf").touch()
     subprocess.run(["mount", "--bind", directory / "resolv.conf", "/etc/resolv.conf"], check=True)
-    SshdFleet(directory, 1, None)
-    host = {"address": host_address(0), "port": PORT, "user": getpass.getuser(), "sudo": False}
-    host |= {"key": str(directory / "id"), "known_hosts": str(directory / "known_hosts")}
-    (directory / "hosts.yaml").write_text(json.dumps({"hosts": {"web-1": host}}))
+    SshdFleet(directory, 1, None).write_inventory()
     for line in sys.stdin:
         print(json.dumps(time_run(directory, **json.loads(line))), flush=True)
 

@@ -6,22 +6,19 @@ all playbooks, where the hosts' work dominates, and a short command, which shows
 one machine, so they use the same cores as the clients.
 """
 
-import contextlib
-import os
 import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from importlib.util import find_spec
-from pathlib import Path
 from statistics import median
 from typing import Any
 
 from benchmarks import Effort, ProgressPrinter
+from benchmarks._cgroup import create_cgroup
 from benchmarks._figures import Result, Table, format_number, format_ratios, format_spread
 from benchmarks._namespace import ROOT, NamespaceProcess, missing_requirement, run_in_namespaces
 from benchmarks._releases import compose_visit
 from benchmarks._ssh_clients import add_end_mark
-from netdiag_demo.fleet import cgroups
 
 TITLE = "fan-out over SSH: netdiag, parallel-ssh, ssh with ControlMaster"
 WINDOW_SECONDS = 0.2
@@ -34,7 +31,6 @@ WARM_CLIENTS = ("netdiag", "parallel-ssh", "ssh, ControlMaster")
 COLD_CLIENTS = ("netdiag", "parallel-ssh", "ssh")
 MAX_SSH_HOSTS = 64
 """The maximum number of hosts for `ssh` itself. Each login costs it 0.1 s of CPU, and more show nothing new."""
-CGROUP_PREFIX = "netdiag-bench-"
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,7 +83,7 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     rows: list[tuple[str, ...]] = []
     samples: dict[str, Any] = {}
     max_hosts = str(max(comparison.host_count for comparison in comparisons))
-    with tempfile.TemporaryDirectory(prefix="netdiag-fanout-") as directory, _create_cgroup() as group:
+    with tempfile.TemporaryDirectory(prefix="netdiag-fanout-") as directory, create_cgroup() as group:
         if group is None:
             skip_reasons.append("CPU of the hosts' side: there is no writable cgroup v2 tree")
         with run_in_namespaces("benchmarks._sshd", directory, max_hosts, str(group or "")) as fleet:
@@ -157,26 +153,3 @@ def _result_rows(
             format_number(median(sample["cpu"] for sample in client_samples) * 1000 / comparison.host_count),
             host_cpu,
         )
-
-
-@contextlib.contextmanager
-def _create_cgroup() -> Iterator[Path | None]:
-    """Create a cgroup for the hosts' side; None if that is not possible. Removes cgroups that killed runs left."""
-    root = cgroups.find_hierarchy()
-    if root is None:
-        yield None
-        return
-    for stale_group in root.glob(f"{CGROUP_PREFIX}*"):
-        with contextlib.suppress(OSError):
-            stale_group.rmdir()  # fails if the cgroup is still in use
-    group = root / f"{CGROUP_PREFIX}{os.getpid()}"
-    try:
-        group.mkdir()
-        (group / "cpu.stat").read_text()
-    except OSError:
-        yield None
-        return
-    try:
-        yield group
-    finally:
-        cgroups.remove_group(group)

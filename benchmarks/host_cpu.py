@@ -2,18 +2,24 @@
 
 The host is a large number of processes (`_busy_host`) in their own namespaces. Loop and visit run there in turn, and
 `_cpu_meter` measures their user and system time. The visit is the program that netdiag sends, run by the same `sh`.
+On the typical host, a sweep and an interactive diagnosis are also compared with the previous release and node_exporter.
 """
 
 import json
-from collections.abc import Sequence
+import tempfile
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
+from pathlib import Path
 from shutil import which
 from typing import Any
 
-from benchmarks import Effort, ProgressPrinter
+from benchmarks import Effort, ProgressPrinter, _node_exporter
 from benchmarks._busy_host import HostSize
+from benchmarks._cgroup import create_cgroup
+from benchmarks._cpu_meter import WINDOW_SECONDS
 from benchmarks._figures import Result, Table, format_spread, pair_ratios
 from benchmarks._namespace import NamespaceProcess, missing_requirement, run_in_namespaces
+from benchmarks._releases import PREVIOUS_RELEASE, THIS_VERSION, compose_visit, extract_releases, missing_history
 from bot import actions, probes
 from bot.adapters.files.playbooks.load import load_playbooks
 from bot.settings import CHECKED_OUT_PLAYBOOKS
@@ -35,13 +41,16 @@ LARGE_HOST_PROCESSES = 1_000  # processes
 SHELLS = ("sh", "bash", "busybox sh")
 """The shells that are `sh` on Debian, Red Hat and Alpine. They are compared on the typical host."""
 GATE_SUFFIX = " (gate)"
+SWEEP = "A sweep's visit"
+DIAGNOSIS = "An interactive diagnosis"
+EXPORTER = "Scraping node_exporter for 15 minutes"
 
 Samples = dict[str, list[dict[str, Any]]]
 
 
 def missing() -> str | None:
     """Why this benchmark cannot run here, or None."""
-    return missing_requirement({"ping": "iputils-ping"})
+    return missing_requirement({"ping": "iputils-ping", "sshd": "openssh-server", "git": "git"})
 
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
@@ -81,7 +90,48 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
         Table("", headers, tuple(rows), f"The visit runs {len(names)} playbooks."),
         Table("Gate mode on the typical host", gate_headers, tuple(gate_rows), "The gate's figure includes its start."),
     )
-    return Result(tables, samples, tuple(skip_reasons))
+    comparison = _compare_with_peers(effort.rounds(ROUNDS), on_progress)
+    return Result(
+        (*tables, *comparison.tables), {**samples, **comparison.samples}, (*skip_reasons, *comparison.skipped)
+    )
+
+
+def _compare_with_peers(rounds: int, on_progress: ProgressPrinter) -> Result:
+    """Measure a sweep's visit and an interactive diagnosis of both versions, and node_exporter, on the typical host."""
+    with tempfile.TemporaryDirectory(prefix="netdiag-releases-") as directory, create_cgroup() as cgroup:
+        if reason := missing_history() or (cgroup is None and "there is no writable cgroup v2 tree"):
+            return Result((), skipped=(f"the comparison with {PREVIOUS_RELEASE}: {reason}",))
+        requests: dict[tuple[str, str], dict[str, str]] = {}
+        for version, checkout in extract_releases(Path(directory), [PREVIOUS_RELEASE]).items():
+            requests[SWEEP, version] = {"do": "program", "program": compose_visit(checkout, WINDOW_SECONDS)}
+            requests[DIAGNOSIS, version] = {"do": "diagnosis", "checkout": str(checkout), "cgroup": str(cgroup)}
+        has_exporter = which(_node_exporter.PROGRAM) is not None
+        if has_exporter:
+            requests[EXPORTER, ""] = {"do": "node_exporter"}
+        cpu_ms = _measure_in_turn(requests, rounds, on_progress)
+    rows = []
+    for work in (SWEEP, DIAGNOSIS):
+        previous_ms, current_ms = cpu_ms[work, PREVIOUS_RELEASE], cpu_ms[work, THIS_VERSION]
+        ratio = format_spread(pair_ratios(current_ms, previous_ms), 2)
+        rows.append((work, format_spread(previous_ms, 0), format_spread(current_ms, 0), ratio))
+    headers = ("Work", f"{PREVIOUS_RELEASE} (ms)", f"{THIS_VERSION} (ms)", "Ratio")
+    note = f"{EXPORTER} takes {format_spread(cpu_ms[EXPORTER, ''], 0)} ms." if has_exporter else ""
+    table = Table("The previous release and node_exporter on the typical host", headers, tuple(rows), note)
+    skipped = () if has_exporter else (f"node_exporter: install {_node_exporter.PROGRAM}",)
+    return Result((table,), {"peers": {" ".join(key).strip(): values for key, values in cpu_ms.items()}}, skipped)
+
+
+def _measure_in_turn(
+    requests: Mapping[tuple[str, str], Mapping[str, str]], rounds: int, on_progress: ProgressPrinter
+) -> Mapping[tuple[str, str], Sequence[float]]:
+    """The first round fills the kernel's caches and starts the sshd, and is not counted."""
+    cpu_ms: dict[tuple[str, str], list[float]] = {key: [] for key in requests}
+    with run_in_namespaces("benchmarks._cpu_meter", json.dumps(asdict(TYPICAL_HOST))) as host:
+        for round_number in range(rounds + 1):
+            for key in reversed(cpu_ms) if round_number % 2 else cpu_ms:
+                cpu_ms[key].append(host.request(**requests[key])["cpu"])
+            on_progress("; ".join(f"{' '.join(key)}: {values[-1]:.0f} ms" for key, values in cpu_ms.items()))
+    return {key: values[1:] for key, values in cpu_ms.items()}
 
 
 def _measure_rounds(

@@ -15,7 +15,7 @@ from benchmarks._busy_host import HostSize
 from benchmarks._cpu_meter import WINDOW_SECONDS
 from benchmarks._figures import Result, Table, format_number, format_spread
 from benchmarks._namespace import missing_requirement, run_in_namespaces
-from benchmarks._releases import compose_visit, extract_releases, has_history, run_python
+from benchmarks._releases import compose_visit, extract_releases, missing_history, run_python
 from benchmarks.host_cpu import ROUNDS, TYPICAL_HOST
 
 TITLE = "host CPU and sweep time, compared with earlier releases"
@@ -24,7 +24,7 @@ SIZES = (TYPICAL_HOST, replace(TYPICAL_HOST, namespaces=200))
 
 def missing() -> str | None:
     """Why this benchmark cannot run here, or None."""
-    return missing_requirement({"git": "git"}) or (None if has_history() else "the Git history is incomplete")
+    return missing_requirement({"git": "git"}) or missing_history()
 
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:

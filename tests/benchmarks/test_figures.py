@@ -58,6 +58,7 @@ def test_unknown_benchmark_is_rejected_with_a_suggestion(capsys: pytest.CaptureF
         "connections",
         "counts",
         "fanout",
+        "first_diagnosis",
         "fleet",
         "host_cpu",
         "memory",
