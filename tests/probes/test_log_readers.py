@@ -200,6 +200,17 @@ files += open('appended', 'a+'), open('database', 'r+'), open('read')" """
     ]
 
 
+def test_of_many_workers_only_the_first_and_those_of_other_services_are_examined() -> None:
+    setup = """
+        for n in {1..12}; do
+          write_log 0 /srv/$n; start_process 0 worker "log = open('/srv/$n', 'a')"
+        done
+        echo 0::/other.service >/run/cgroup; mount --bind /run/cgroup /proc/$pid/cgroup"""
+    logs = re.findall(r"(?m)^error (\S+)", LogHost("dash").run(setup, PATIENT_READER + "search_logs"))
+    assert "/srv/12" in logs
+    assert len(logs) in (9, 10)  # the last one may be among the first eight, because pids are sorted as text
+
+
 def test_a_log_inside_a_container_is_read_as_nobody(host: LogHost) -> None:
     setup = """
         write_log 0 /srv/root/app/public; write_log 0 /srv/root/app/private; chmod 644 /srv/root/app/public

@@ -110,8 +110,9 @@ SEARCH_LOGS = read_script(
         __name__,
         "select_processes.awk",
         MAX_READ_PROCESSES=5_000,
-        MAX_PROCESSES=500,
-        MAX_SIBLINGS=32,
+        MAX_PROCESSES=250,
+        MAX_WORKERS=8,
+        MAX_LARGE_TABLES=32,
         MAX_DESCRIPTORS=128,
     ),
 )

@@ -1,8 +1,21 @@
 # Prints where to list the descriptors of the processes whose status files are its arguments.
 #
 # A busy server has more descriptors than a visit can afford to list, so this leaves out what rarely has a log of its own:
-# the many workers of one server, and the high descriptors of a process that has many. System users have limits of their
+# the many workers of one service, and the high descriptors of a process that has many. System users have limits of their
 # own, so that other users cannot crowd them out.
+
+# Returns the first line of a file, or "".
+function read_line(file,   line) {
+  getline line <file
+  close(file)
+  return line
+}
+
+# Returns whether enough processes of the same program and service have been taken. The first ones need no cgroup.
+function is_further_worker(process,   name) {
+  name = read_line(process "/comm")
+  return by_name[name]++ >= MAX_WORKERS && by_service[name, read_line(process "/cgroup")]++
+}
 
 # Sets `field` from a status file. Returns whether it is that of a running user process.
 function read_status(file, field,   line) {
@@ -15,19 +28,19 @@ function read_status(file, field,   line) {
   return "VmPeak:" in field
 }
 
-# Returns the paths to list for a process.
-function list_paths(directory, table_size,   descriptor, paths) {
-  if (table_size <= 2 * MAX_DESCRIPTORS) return directory
-  for (descriptor = 1; descriptor < MAX_DESCRIPTORS; descriptor++) paths = paths " " directory "/" descriptor
+# Returns the paths of a process's lowest descriptors.
+function list_lowest(process,   descriptor, paths) {
+  for (descriptor = 1; descriptor < MAX_DESCRIPTORS; descriptor++) paths = paths " " process "/fd/" descriptor
   return paths
 }
 BEGIN {
   for (k = 1; k < ARGC && k <= MAX_READ_PROCESSES; k++) {
-    if (!read_status(ARGV[k], field) || siblings[field["PPid:"], field["Uid:"], field["Name:"]]++ >= MAX_SIBLINGS) continue
-    directory = ARGV[k]
-    sub(/status$/, "fd", directory)
+    process = ARGV[k]
+    sub(/\/status$/, "", process)
+    if (is_further_worker(process) || !read_status(ARGV[k], field)) continue
     is_user = field["Uid:"] + 0 >= 1000
-    if (field["FDSize:"] + 0 > 2 * MAX_DESCRIPTORS && large_tables[is_user]++ >= MAX_SIBLINGS) continue
-    if (selected[is_user]++ < MAX_PROCESSES) print list_paths(directory, field["FDSize:"] + 0)
+    if (selected[is_user]++ >= MAX_PROCESSES) continue
+    if (field["FDSize:"] + 0 <= 2 * MAX_DESCRIPTORS) print process "/fd"
+    else if (large_tables[is_user]++ < MAX_LARGE_TABLES) print list_lowest(process)
   }
 }
