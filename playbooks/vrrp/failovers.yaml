@@ -233,6 +233,7 @@ findings:
         run: journalctl --since=-10min -t Keepalived_vrrp | grep -v 'gratuitous ARP' | tail -n 30
       - when: keepalived_log.source.startsWith("/")
         text: Read what keepalived logged for each failover
+        command: tail keepalived
         run: >-
           grep -F -e {r.name} -e 'timer expired' -e VRRP_Script {keepalived_log.source} | grep -v 'gratuitous ARP' |
           tail -n 30
@@ -419,6 +420,7 @@ findings:
         when: keepalived_log.source.startsWith("/")
     manual_steps:
       - text: A single failover needs no action. Read keepalived's log for that time
+        command: tail keepalived
     notes:
       - A failover in the last ten minutes is reported, with its cause, as `vrrp-moved`.
     sources:

@@ -24,5 +24,7 @@ dead-resolver:
   show client-2 connections listening: ":22 sshd"
 ephemeral-ports-gone:
   show client-2 connections peer=.*: "Port: [0-9,]+ outbound"
+vrrp-tracked-flaps:
+  tail gw-. keepalived: Entering (MASTER|BACKUP|FAULT) STATE
 no-default-route:
   show client-2 routes: "@NET@.0/24 dev eth0"

@@ -61,5 +61,5 @@ def test_only_a_timeout_keeps_a_logged_fault_open(reason: str) -> None:
     faulty = diagnose(logged_limits=[{"log": "/var/log/b", "message": "too many connections", "count": 1}])
     [observed] = observe_faults(faulty, SCOPE, ()).observed_faults.values()
     fault = update_seen_fault(None, "web", observed, NOW, FaultTuning())
-    report = diagnose(log_gaps=[{"reason": reason, "log": "/var/log/a"}])
+    report = diagnose(log_gaps=[{"reason": reason, "log": "/var/log/a"}], logs_timed_out=reason == "timeout")
     assert bool(observe_faults(report, SCOPE, [fault]).absent) == (reason != "timeout")

@@ -2,12 +2,14 @@
 
 import os
 import re
+from shlex import quote
 
 import pytest
 
 from bot.core.visit.probe import NoEvidence, NotApplicable, Reading
 from bot.core.visit.unprivileged import IDENTIFY_PROCESS
 from bot.probes import keepalived_log, kernel_log
+from bot.probes._shared.logs.script import PRINT_LINES
 from bot.probes.failing_flows.script import READ_LOGS
 from tests.probes.log_host import LogHost
 from tests.shells import EACH_SYSTEM
@@ -339,6 +341,18 @@ def test_server_messages_are_found_in_syslog(host: LogHost) -> None:
         write_log 0 /var/log/haproxy.log 'lb haproxy[7]: proxy db has no server available!'
         write_log 0 /var/log/syslog 'lb sshd[8]: too many connections'; start_process 4242 haproxy pass"""
     assert re.fullmatch(r"says \d+ haproxy: has no server available\n", host.run(setup, READ_PROCESS_LOG))
+
+
+def test_the_lines_of_a_program_in_syslog_include_those_of_its_parts(host: LogHost) -> None:
+    setup = """
+        for tag in Keepalived Keepalived_vrrp keepalivedx sshd; do
+          write_log 0 /var/log/syslog "lb ${tag}[7]: keepalived[8]: a"
+        done
+        start_process 0 keepalived pass"""
+    output = host.run(
+        setup, f"{PATIENT_READER}prepare_logs; print_shared_logs $pid | awk -v pid=$pid {quote(PRINT_LINES)}"
+    )
+    assert re.findall(r" lb (\w+)", output) == ["Keepalived", "Keepalived_vrrp"]
 
 
 @pytest.mark.parametrize(("owner", "is_read"), [(0, False), (4242, True)])

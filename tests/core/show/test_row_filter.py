@@ -79,7 +79,7 @@ def test_a_filter_compares_fields(topic: str, match: str, selected: dict, skippe
 @pytest.mark.parametrize(
     ("match", "error"),
     [
-        ("colour=red", 'no field "colour".*address, local'),
+        ("colour=red", 'no field "colour".*address, .*local'),
         ("state=estabished", 'no state "estabished".*established'),
         ("pid=nginx", "pid takes a number"),
         ("port=", "needs a value"),

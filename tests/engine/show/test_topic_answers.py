@@ -72,7 +72,7 @@ def test_the_order_of_rules_is_compared_but_their_counters_are_not() -> None:
 
 def test_an_unread_topic_is_not_an_empty_one() -> None:
     empty, unread = show("firewall", "= rules"), show("firewall", "= rules\nunread nft failed")
-    assert list(map(summarize_topic, (empty, unread))) == ["web-1: nothing in firewall", "web-1: firewall unknown"]
+    assert list(map(summarize_topic, (empty, unread))) == ["web-1: no firewall rules", "web-1: firewall unknown"]
     assert [answer_topic(report).hosts[0].total for report in (empty, unread)] == [0, None]
 
 

@@ -2,6 +2,7 @@
 # Writes the logs in this directory with the real programs, in their default formats and in New York's time zone.
 # Run it as root on Debian 12 with nginx, apache2, haproxy, caddy, postgresql, mariadb-server, redis-server, rsyslog, curl
 # and a JDK. Each program fails to reach 127.0.0.1:9, or is at its limit. `recorded_at` gets the Unix time.
+# shellcheck shell=bash
 set -eu
 [ $$ = 1 ] || exec unshare --net --pid --mount --uts --fork --mount-proc bash "$0"
 output=$(realpath "$(dirname "$0")")

@@ -89,6 +89,13 @@ function start_reader(   k, path) {
   if (NF > 5) LAST_NAME = name_path(path)
 }
 
+# Returns whether a line of syslog has the tag of PROGRAM, or of a part of it, as in "Keepalived_vrrp[7]".
+function is_from_program(line,   tag) {
+  if (!match(line, / [^ ]+\[[0-9]+\]: /)) return 0
+  tag = tolower(substr(line, RSTART + 1, RLENGTH))
+  return index(tag, tolower(PROGRAM) "[") == 1 || index(tag, tolower(PROGRAM) "_") == 1
+}
+
 # Adds a line to the current log. The end of a long line is kept, because JSON may have its time there.
 function add_line(line) {
   # journalctl indents the further lines of a message
@@ -126,6 +133,6 @@ index($0, ROOT_TOKEN " ") == 1 || IS_READING && index($0, READER_TOKEN " ") == 1
 }
 SOURCE != "" {
   LOG_BYTES += length($0) + 1
-  if (READER_KIND != "syslog" || !pid || index($0, " " PROGRAM "[")) add_line($0)
+  if (READER_KIND != "syslog" || !pid || is_from_program($0)) add_line($0)
 }
 END { finish_reader() }
