@@ -104,7 +104,8 @@ def _add_details(row: _Socket, line: str) -> None:
 def _read_timer(row: _Socket, line: str) -> Iterator[str]:
     if timer := _TIMER.search(line):
         row["timer"] = _TIMER_NAMES.get(timer[1], timer[1])
-        yield f"{row['timer']} timer {timer[2] or 'expired'}"
+        remaining = re.sub(r"(\.\d{3})ms$", r"\1sec", timer[2])  # ss prints 5.92 seconds as "5.920ms"
+        yield f"{row['timer']} timer {remaining or 'expired'}"
     elif row["state"] == "ESTAB":
         row["timer"] = "none"
         yield "no keepalive timer"

@@ -214,3 +214,12 @@ def test_a_bond_is_shown_with_the_state_of_its_members() -> None:
         "eth0 UP mtu 1500 master bond0 bond_slave state BACKUP mii_status DOWN",
         "bond0 UP bond mtu 1500 mode active-backup active_slave eth1",
     ]
+
+
+@pytest.mark.parametrize(
+    ("printed", "shown"), [("5.920ms", "5.920sec"), ("012ms", "012ms"), ("1min30sec", "1min30sec")]
+)
+def test_a_timer_has_its_true_unit(printed: str, shown: str) -> None:
+    lines = ("= sockets", "tcp TIME-WAIT 0 0 10.0.0.1:4000 10.0.0.2:80 -", f"+ timer:(timewait,{printed},0)")
+    [row] = show("connections", "\n".join(lines)).hosts[0].rows
+    assert row["detail"] == f"TIME-WAIT timer {shown}"
