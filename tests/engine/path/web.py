@@ -14,7 +14,7 @@ from tests.engine.path.network import Handler, Network, network
 
 SECRET = "body-or-header-that-stays-on-the-host"
 CONFIGURATION = """
-daemon off; master_process off; pid {root}/pid; error_log {root}/errors;
+daemon off; master_process off; pid {root}/pid; error_log {root}/errors crit;  # without a reason for a 502
 events {{}}
 http {{
   log_format requests '$request $http_host'; access_log {root}/requests requests;
