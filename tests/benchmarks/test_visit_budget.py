@@ -65,7 +65,7 @@ async def test_the_visits_to_a_healthy_host_fit_their_budgets() -> None:
         snapshot = await observer.visit_with(
             operations.inventory.hosts["node-1"],
             list(UNEXPLAINED.probes),
-            variant=UNEXPLAINED.sysctl_probe,
+            variants=[UNEXPLAINED.sysctl_probe],
             window=QUICK_WINDOW_SECONDS,
         )
     # A probe that failed would look cheap.

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import datetime
 
 from bot.core.hosts.host import Host, HostFailure, Inventory, Transport
@@ -208,8 +208,8 @@ class LeadFinder:
 
     async def _visit(self, host: Host, question: _Question) -> _Search:
         window = _PATH_WINDOW_SECONDS if question.reads_traffic else QUICK_WINDOW_SECONDS
-        observer = replace(self.observer, probes={**self.observer.probes, queues.PROBE.name: queues.PROBE})
-        visit = await observer.visit_with(host, [*question.probes], variant=question.sysctl_probe, window=window)
+        variants = (question.sysctl_probe, queues.PROBE)
+        visit = await self.observer.visit_with(host, [*question.probes], variants=variants, window=window)
         if isinstance(visit, HostFailure):
             return _Search(unread=[f"units, logs and sysctls ({visit.reason})"])
         servers = list_servers(visit, question.failures)
