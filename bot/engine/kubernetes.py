@@ -8,10 +8,11 @@ from datetime import datetime
 from typing import Any, NamedTuple, TypeVar
 
 from bot.core.errors import RequestError, suggest_name
+from bot.core.hosts.address import is_address
 from bot.core.hosts.cluster import OBJECT_NAME, POD_SUFFIX, Cluster
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import selector_includes
-from bot.core.path.question import PathQuestion, is_address
+from bot.core.path.question import PathQuestion
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
+from bot.core.flow.packet_filter import Leg, build_filter
 from bot.core.path.packet import CapturedPacket, read_packet
-from bot.core.path.packet_filter import Leg, build_filter
 from bot.core.path.question import Protocol
 from bot.core.visit.probe import Reading
 from bot.probes.flow_capture import CAPTURE, FlowCaptureFacts, parse

@@ -3,8 +3,8 @@
 import re
 
 from bot.core.faults.fault import SETTING_CHANGED, Fault
+from bot.core.hosts.address import is_internal
 from bot.core.hosts.destination import read_destination
-from bot.core.path.internal import is_internal
 from bot.core.report.subject import CAUSE, CLIENT_KEYS, CONTAINER_ID, FAILING_DESTINATION, PROCESS, TO, Subject
 
 DESTINATION_KEYS = (TO, "server", "service", "real_server")

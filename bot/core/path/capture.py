@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from bot.core.flow.packet_filter import Leg
 from bot.core.path.packet import (
     DATA,
     DATAGRAM,
@@ -17,7 +18,6 @@ from bot.core.path.packet import (
     PacketKind,
     read_packet,
 )
-from bot.core.path.packet_filter import Leg
 from bot.core.report.report import Role
 
 MAX_LINES = 8

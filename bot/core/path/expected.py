@@ -4,9 +4,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from bot.core.errors import RequestError, suggest_name
+from bot.core.hosts.address import is_address
 from bot.core.hosts.host import Inventory
 from bot.core.hosts.selector import select_hosts
-from bot.core.path.question import PathQuestion, is_address, parse_question
+from bot.core.path.question import PathQuestion, parse_question
 from bot.core.text import sanitize_text
 
 SECTION = "reach"

@@ -3,13 +3,13 @@
 import ipaddress
 from collections.abc import Iterable, Mapping
 
+from bot.core.flow.reachability import Reachability
+from bot.core.hosts.address import is_address, is_internal
 from bot.core.hosts.host import Host, Inventory
 from bot.core.path.answer import PathHop, PathReport, PathStatus, format_hop, list_manual_steps, locate_cause
 from bot.core.path.finding_ids import PathFindingId
-from bot.core.path.internal import is_internal
-from bot.core.path.question import ObservedFlow, PathQuestion, Protocol, is_address
+from bot.core.path.question import ObservedFlow, PathQuestion, Protocol
 from bot.core.path.ranking import PLAYBOOK, get_traits, is_certain
-from bot.core.path.reachability import Reachability
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.fingerprint import scopes_agree
 from bot.core.report.report import EvidenceUnit, Finding, Role, Severity

@@ -4,7 +4,7 @@ import ipaddress
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
-from bot.core.path.packet_filter import TCP, UDP, Leg
+from bot.core.flow.packet_filter import TCP, UDP, Leg
 
 IPV4 = 0x0800
 IPV6 = 0x86DD

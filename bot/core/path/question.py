@@ -1,11 +1,11 @@
 """Parses the arguments of `path`: the source, and the destination address and port."""
 
-import ipaddress
 import re
 from dataclasses import dataclass
 from enum import StrEnum
 
 from bot.core.errors import RequestError
+from bot.core.hosts.address import is_address
 from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.host import Host
 from bot.core.hosts.url import DEFAULT_PORTS, Url, hide_secrets, is_url, parse_url
@@ -18,7 +18,6 @@ MAX_PORT = 65_535
 CAPTURE = "capture"
 """The trailing word that requests a packet capture."""
 _HOST_NAME = re.compile(r"[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?")
-_IPV6_ZONE = re.compile(r"[A-Za-z0-9_.-]{1,15}")
 
 
 class Protocol(StrEnum):
@@ -170,13 +169,3 @@ def reachable_address(host: Host) -> str:
     if is_address(host.address) or _HOST_NAME.fullmatch(host.address):
         return host.address
     return host.name
-
-
-def is_address(text: str) -> bool:
-    """Whether a text is an IPv4 or IPv6 address, with at most an interface name as its zone."""
-    try:
-        ipaddress.ip_address(text)
-    except ValueError:
-        return False
-    _, percent, zone = text.partition("%")  # ipaddress accepts almost any text here
-    return not percent or _IPV6_ZONE.fullmatch(zone) is not None

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from statistics import median_high
 
 from bot.core.durations import format_exact_duration
+from bot.core.flow.reachability import OUTCOME_TEXTS, REACHED_OUTCOMES, SLOW_MS
 from bot.core.path.answer import HopState, PathAttempts, PathCause, PathHop, PathStatus, SummaryParts, format_hop
 from bot.core.path.question import PathQuestion
 from bot.core.path.ranking import (
@@ -19,21 +20,6 @@ from bot.core.path.ranking import (
 )
 from bot.core.report.report import Finding, Severity
 from bot.core.report.traits import Outcome, Premise, Rank
-
-SLOW_MS = 900.0
-"""A lost SYN costs a second, which is far longer than a healthy handshake."""
-REACHED_OUTCOMES = frozenset({"answered", "connected", "closed"})
-"""Outcomes of attempts that reached the server."""
-
-OUTCOME_TEXTS = {
-    "refused": "connection refused",
-    "unreachable": "no route to host",
-    "silent": "connection timed out",
-    "mute": "connected, but the server sent no data",
-    "no port": "no free local port",
-    "sent": "some datagrams got no reply",
-    "forbidden": "not permitted on the client (EPERM), for example by a firewall rule or an eBPF program",
-}
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,10 +6,10 @@ from fnmatch import fnmatchcase
 from typing import Any, TypeVar
 
 from bot.core.errors import RequestError
+from bot.core.hosts.address import is_address
 from bot.core.hosts.host import Host, HostFailure, Transport
 from bot.core.hosts.http_check import SECTION, HttpCheck, read_http_checks
 from bot.core.path.flow import Flow, bind_flow
-from bot.core.path.question import is_address
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Probe, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot, VisitResult

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from bot.core.path.internal import is_internal
+from bot.core.hosts.address import is_internal
 from bot.core.report.leads import Lead, LeadKind, Relevance, build_lead
 from bot.core.report.report import Role
 from bot.core.report.show_request import ShowRequest

@@ -5,8 +5,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
+from bot.core.hosts.address import is_address
 from bot.core.hosts.host import Host, HostFailure
-from bot.core.path.question import is_address
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis.observe import Observer, visit_hosts

@@ -6,9 +6,8 @@ An entry without a reply does not show which it is: replies that bypass the host
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from bot.core.flow.reachability import REACHED_OUTCOMES, Reachability
 from bot.core.path.flow import Flow
-from bot.core.path.reachability import Reachability
-from bot.core.path.verdict import REACHED_OUTCOMES
 from bot.core.report.report import Role
 from bot.core.visit.probe import Unknown
 from bot.engine.path.addresses import OwnerSearch

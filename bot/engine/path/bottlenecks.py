@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
+from bot.core.flow.kinds import BottleneckKind
 from bot.core.path.answer import format_hop
-from bot.core.path.kinds import BottleneckKind
 from bot.core.report.report import Role
 from bot.engine.path.hops import InspectedHop
 from bot.engine.path.inspector import HopInspector

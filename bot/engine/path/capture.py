@@ -5,12 +5,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from ipaddress import ip_address
 
+from bot.core.flow.packet_filter import Leg
 from bot.core.hosts.host import HostFailure
 from bot.core.path.answer import PathCapture
 from bot.core.path.capture import HostCapture, align_clocks, describe_packets
 from bot.core.path.flow import bind_flow
 from bot.core.path.packet import CapturedPacket
-from bot.core.path.packet_filter import Leg
 from bot.core.path.pcapng import write_pcapng
 from bot.core.path.question import PathQuestion
 from bot.core.report.report import Role

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from bot.core.path.kinds import DefectKind
+from bot.core.flow.kinds import DefectKind
 from bot.core.path.ranking import find_cause, get_traits, is_certain
 from bot.core.report.report import EvidenceUnit, Finding, Offer
 from bot.core.report.traits import Layer, Rank

@@ -5,13 +5,12 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
+from bot.core.flow.reachability import REACHED_OUTCOMES
+from bot.core.hosts.address import is_address, is_internal
 from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.path.answer import format_hop
 from bot.core.path.finding_ids import PathFindingId
 from bot.core.path.flow import Flow
-from bot.core.path.internal import is_internal
-from bot.core.path.question import is_address
-from bot.core.path.verdict import REACHED_OUTCOMES
 from bot.core.report.report import Role
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.hops import NOT_REQUESTED, InspectedHop, list_results

@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Mapping, Sequence
 from ipaddress import ip_network
 
+from bot.core.flow.kinds import DefectKind
 from bot.core.path.finding_ids import PathFindingId
 from bot.core.path.flow import Flow
-from bot.core.path.kinds import DefectKind
 from bot.core.path.ranking import get_traits, layer_order
 from bot.core.report.report import Role
 from bot.core.report.traits import Layer

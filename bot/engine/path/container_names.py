@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from bot.core.path.kinds import DefectKind
+from bot.core.flow.kinds import DefectKind
 from bot.engine.path import containers
 from bot.engine.path.container_defects import EMBEDDED_DNS
 from bot.engine.path.containers import describe_container

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from bot.core.flow.kinds import DefectKind
 from bot.core.path.flow import Flow
-from bot.core.path.kinds import DefectKind
 from bot.engine.path.owners import HOST_NAMESPACE, AddressOwners, NamespaceRef
 from bot.probes._shared.cgroup import SHORT_ID_LENGTH
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Network, OfEngine, PublishedPort

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.core.path.internal import is_internal
+from bot.core.hosts.address import is_internal
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.hops import InspectedHop
 from bot.engine.path.inspector import HopInspector

@@ -3,10 +3,10 @@
 import asyncio
 from collections.abc import Iterable, Sequence
 
+from bot.core.flow.kinds import DefectKind
+from bot.core.hosts.address import is_address
 from bot.core.path.finding_ids import PathFindingId
 from bot.core.path.flow import Flow
-from bot.core.path.kinds import DefectKind
-from bot.core.path.question import is_address
 from bot.core.path.ranking import find_cause
 from bot.core.report.report import Role
 from bot.engine.path.addresses import OwnerSearch

@@ -4,9 +4,9 @@ import asyncio
 from collections.abc import AsyncIterator, Callable, Sequence
 from dataclasses import replace
 
+from bot.core.flow.kinds import DefectKind
+from bot.core.hosts.address import is_address
 from bot.core.path.flow import Flow
-from bot.core.path.kinds import DefectKind
-from bot.core.path.question import is_address
 from bot.core.text import format_first_names
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.compare import can_connect

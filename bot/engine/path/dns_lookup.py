@@ -4,11 +4,12 @@ import asyncio
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
+from bot.core.flow.kinds import DefectKind
+from bot.core.flow.reachability import REACHED_OUTCOMES
 from bot.core.path.flow import Flow
-from bot.core.path.kinds import DefectKind
 from bot.core.path.question import PathQuestion, Protocol
 from bot.core.path.ranking import find_cause, get_traits, is_certain
-from bot.core.path.verdict import REACHED_OUTCOMES, FailedLookup
+from bot.core.path.verdict import FailedLookup
 from bot.core.report.traits import Layer, Rank
 from bot.core.visit.probe import Unknown
 from bot.engine.path.addresses import OwnerSearch

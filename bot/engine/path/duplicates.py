@@ -8,8 +8,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
+from bot.core.flow.kinds import DefectKind
 from bot.core.path.flow import Flow
-from bot.core.path.kinds import DefectKind
 from bot.core.report.report import Role
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.compare import AZURE_MAC, is_listening

@@ -3,10 +3,10 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
+from bot.core.flow.reachability import REACHED_OUTCOMES, SLOW_MS
 from bot.core.path.finding_ids import PathFindingId
 from bot.core.path.flow import join_known_addresses
 from bot.core.path.ranking import get_traits, layer_order
-from bot.core.path.verdict import REACHED_OUTCOMES, SLOW_MS
 from bot.core.report.report import Role
 from bot.core.report.traits import Intent, Layer, Rank
 from bot.engine.path.addresses import OwnerSearch

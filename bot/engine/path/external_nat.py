@@ -9,10 +9,9 @@ import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from bot.core.hosts.address import is_address, is_internal
 from bot.core.hosts.host import Host, Transport
 from bot.core.path.flow import Flow
-from bot.core.path.internal import is_internal
-from bot.core.path.question import is_address
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.path.hops import read_facts
 from bot.engine.path.owners import NamespaceRef

@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
+from bot.core.flow.kinds import DefectKind
 from bot.core.hosts.host import HostFailure
 from bot.core.path.finding_ids import PathFindingId
-from bot.core.path.kinds import DefectKind
 from bot.engine.path.hops import InspectedHop, find_certain_cause
 from bot.engine.path.inspector import HopInspector
 from bot.engine.path.link_defects import LocatedDefect

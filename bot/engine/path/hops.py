@@ -6,13 +6,14 @@ from dataclasses import dataclass, replace
 from shlex import quote
 from typing import Any
 
+from bot.core.flow.reachability import REACHED_OUTCOMES
 from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.host import HostFailure
 from bot.core.path.answer import HopFlow, HopState, PathHop
 from bot.core.path.finding_ids import PathFindingId
 from bot.core.path.observed import CONNECTIONS_FAILING
 from bot.core.path.ranking import PLAYBOOK, find_cause, get_traits, is_certain
-from bot.core.path.verdict import REACHED_OUTCOMES, AttemptResult
+from bot.core.path.verdict import AttemptResult
 from bot.core.report.read_command import ReadCommand
 from bot.core.report.report import Finding, HostReport, ManualStep, Severity
 from bot.core.report.traits import Layer

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
-from bot.core.path.kinds import DefectKind
+from bot.core.flow.kinds import DefectKind
 from bot.core.text import format_first_names
 from bot.engine.path.compare import AZURE_MAC
 from bot.engine.path.layout import InterfaceAddress, Layout, list_unaddressed_links, list_uplinks, match_route

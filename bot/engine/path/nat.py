@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.core.flow.kinds import DefectKind
+from bot.core.hosts.address import is_address
 from bot.core.path.flow import Flow
-from bot.core.path.kinds import DefectKind
-from bot.core.path.question import is_address
 from bot.core.report.report import Role
 from bot.core.visit.probe import Unknown
 from bot.engine.path.addresses import OwnerSearch

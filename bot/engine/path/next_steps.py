@@ -3,8 +3,9 @@
 from collections.abc import Collection, Sequence
 from shlex import quote
 
+from bot.core.hosts.address import is_address
 from bot.core.path.answer import HopState, PathReport, PathStatus
-from bot.core.path.question import PathQuestion, Protocol, is_address
+from bot.core.path.question import PathQuestion, Protocol
 from bot.core.report.read_command import format_read_command
 from bot.core.report.report import ManualStep, Role
 from bot.engine.path.hops import InspectedHop

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from bot.core.path.kinds import DefectKind
+from bot.core.flow.kinds import DefectKind
 from bot.core.text import format_first_names
 from bot.engine.path.layout import InterfaceAddress, Layout, find_specific_route, match_route
 from bot.engine.path.legs import TUNNEL_KINDS, Leg, RoutingSurvey

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Callable, Sequence
 from typing import TypeVar
 
-from bot.core.path.question import is_address
+from bot.core.hosts.address import is_address
 from bot.core.report.report import Role
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.hops import NOT_REQUESTED, Attempts, find_certain_cause, list_results

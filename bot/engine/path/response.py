@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from bot.core.flow.reachability import REACHED_OUTCOMES, SLOW_MS
 from bot.core.hosts.url import DEFAULT_PORTS, Url
 from bot.core.path.answer import (
     HopState,
@@ -17,7 +18,6 @@ from bot.core.path.answer import (
 )
 from bot.core.path.question import PathQuestion, Protocol
 from bot.core.path.ranking import find_cause_despite, get_traits, is_certain
-from bot.core.path.verdict import REACHED_OUTCOMES, SLOW_MS
 from bot.core.report.report import Role
 from bot.core.report.traits import Outcome, Rank
 from bot.core.visit.probe import Unknown

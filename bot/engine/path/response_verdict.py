@@ -6,9 +6,10 @@ from shlex import quote
 from statistics import median_high
 
 from bot.core.durations import format_milliseconds
+from bot.core.flow.reachability import SLOW_MS
+from bot.core.hosts.address import is_address
 from bot.core.path.answer import PathRequest, PathStatus, Side
-from bot.core.path.question import PathQuestion, is_address
-from bot.core.path.verdict import SLOW_MS
+from bot.core.path.question import PathQuestion
 from bot.core.report.read_command import format_read_command
 from bot.core.report.report import ManualStep
 from bot.core.text import format_count

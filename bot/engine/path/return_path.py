@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
 
+from bot.core.flow.kinds import DefectKind
 from bot.core.path.flow import Flow
-from bot.core.path.kinds import DefectKind
 from bot.core.report.report import Role
 from bot.core.text import format_first_names
 from bot.engine.path.addresses import OwnerSearch

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from bot.core.path.kinds import DefectKind
+from bot.core.flow.kinds import DefectKind
 from bot.engine.path.layout import (
     Layout,
     find_best_route,

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from bot.core.path.kinds import DefectKind
+from bot.core.flow.kinds import DefectKind
 from bot.engine.path.layout import InterfaceAddress, Layout, find_specific_route, match_route
 from bot.engine.path.link_defects import LocatedDefect
 from bot.engine.path.owners import NamespaceRef

@@ -4,8 +4,8 @@ import asyncio
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from bot.core.path.kinds import DefectKind
-from bot.core.path.question import is_address
+from bot.core.flow.kinds import DefectKind
+from bot.core.hosts.address import is_address
 from bot.core.trends.change_causes import find_withdrawn_protocol
 from bot.core.trends.flow_changes import list_current_changes
 from bot.core.visit.probe import Unknown

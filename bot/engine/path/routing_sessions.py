@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from bot.core.path.question import is_address
+from bot.core.hosts.address import is_address
 from bot.engine.path.layout import parse_address
 from bot.engine.path.link_defects import LocatedDefect, check_ingress_link
 from bot.engine.path.routers import Router

@@ -5,11 +5,12 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from bot.core.errors import RequestError, suggest_name
+from bot.core.hosts.address import is_address
 from bot.core.hosts.host import Host, Inventory
 from bot.core.live_mapping import pin
 from bot.core.path.answer import PathReport, PathStatus
 from bot.core.path.flow import Flow
-from bot.core.path.question import MAX_ATTEMPTS, ObservedFlow, PathQuestion, is_address, reachable_address
+from bot.core.path.question import MAX_ATTEMPTS, ObservedFlow, PathQuestion, reachable_address
 from bot.core.path.ranking import find_cause, get_traits
 from bot.core.path.verdict import Verdict, evaluate_lookup, evaluate_path
 from bot.core.people import Actor

@@ -3,8 +3,8 @@
 import asyncio
 from collections.abc import Sequence
 
+from bot.core.flow.kinds import DefectKind
 from bot.core.path.flow import Flow
-from bot.core.path.kinds import DefectKind
 from bot.core.path.ranking import find_cause, get_traits, layer_order
 from bot.core.report.report import Role
 from bot.core.report.traits import Layer

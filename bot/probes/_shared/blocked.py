@@ -11,7 +11,7 @@ from bot.core.firewall.decision import Decision, decide
 from bot.core.firewall.packet import Packet, Route
 from bot.core.firewall.rules import Limit, Rule, Ruleset
 from bot.core.firewall.walk import PacketTraversal, TooComplexError
-from bot.core.path.internal import is_internal
+from bot.core.hosts.address import is_internal
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NULL_MEANS_ABSENT, JoinedFacts
 from bot.probes._shared.derived import DerivedFacts

@@ -3,7 +3,7 @@
 import ipaddress
 import re
 
-from bot.core.path.question import is_address
+from bot.core.hosts.address import is_address
 from bot.core.visit.probe import ParseError
 from bot.core.visit.scripts import read_script
 from bot.probes._shared.text import ADDRESS_ROWS, EXPECT_OUTPUT

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from bot.core.firewall.packet import EPHEMERAL_PORTS, Address, Packet, Route
 from bot.core.firewall.questions import list_certain_denials
 from bot.core.firewall.rules import Rule, Ruleset
-from bot.core.path.question import is_address
+from bot.core.hosts.address import is_address
 from bot.core.visit.probe import JoinedFacts
 from bot.probes._shared.text import get_known_facts
 from bot.probes._shared.translated import EXTERNAL_CLIENTS

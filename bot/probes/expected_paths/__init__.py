@@ -9,7 +9,7 @@ from dataclasses import replace
 from statistics import median_high
 from typing import Annotated, Any
 
-from bot.core.path.verdict import OUTCOME_TEXTS, REACHED_OUTCOMES, SLOW_MS
+from bot.core.flow.reachability import OUTCOME_TEXTS, REACHED_OUTCOMES, SLOW_MS
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.core.visit.program import with_parameters

@@ -8,7 +8,7 @@ compared rather than sockets, because clients time out and retry.
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from bot.core.path.internal import is_internal
+from bot.core.hosts.address import is_internal
 from bot.core.text import format_first_names
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
 from bot.probes._shared.sockets import SocketGroup, parse_socket_address

@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.core.path.internal import is_internal
+from bot.core.hosts.address import is_internal
 from bot.core.visit.probe import JoinedFacts, NoEvidence, Reading, Sampling
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED

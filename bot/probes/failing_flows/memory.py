@@ -11,7 +11,7 @@ from pydantic import Field
 
 from bot.core.durations import DAY, MINUTE
 from bot.core.frozen_model import FrozenModel
-from bot.core.path.internal import is_internal
+from bot.core.hosts.address import is_internal
 from bot.probes.failing_flows import MAX_FLOWS, MIN_FAILING_CONNECTIONS
 from bot.probes.failing_flows.facts import FailingFlow, FailingFlowsFacts
 from bot.probes.failing_flows.follow_up import WATCH_SECONDS, RareFailures

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from ipaddress import ip_address
 
-from bot.core.path.internal import is_internal
+from bot.core.hosts.address import is_internal
 from bot.core.visit.probe import JoinedFacts
 from bot.probes._shared.text import get_known_facts
 from bot.probes.failing_flows.facts import FailingFlow

@@ -9,8 +9,8 @@ from typing import Annotated, Any
 
 from pydantic import Field, computed_field
 
-from bot.core.path.kinds import BottleneckKind
-from bot.core.path.reachability import Reachability, find_common_outcome
+from bot.core.flow.kinds import BottleneckKind
+from bot.core.flow.reachability import Reachability, find_common_outcome
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import (
     NULL_MEANS_ABSENT,

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from itertools import chain
 from typing import Annotated, Any
 
-from bot.core.path import packet_filter
+from bot.core.flow import packet_filter
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import (
     NULL_MEANS_ABSENT,

@@ -12,7 +12,7 @@ from itertools import pairwise
 
 from pydantic import Field
 
-from bot.core.path.question import is_address
+from bot.core.hosts.address import is_address
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script

@@ -10,8 +10,8 @@ from typing import Annotated
 
 from pydantic import Field, computed_field
 
-from bot.core.path.kinds import DefectKind
-from bot.core.path.question import is_address
+from bot.core.flow.kinds import DefectKind
+from bot.core.hosts.address import is_address
 from bot.core.text import sanitize_text
 from bot.core.visit.file_reads import DEFAULT_ROUTES
 from bot.core.visit.probe import (

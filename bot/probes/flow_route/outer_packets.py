@@ -6,7 +6,7 @@ from ipaddress import ip_address, ip_network
 from itertools import pairwise
 from typing import NamedTuple
 
-from bot.core.path.question import is_address
+from bot.core.hosts.address import is_address
 from bot.core.visit.probe import Facts, ParseError
 
 MAX_POLICIES = 200

@@ -2,7 +2,7 @@
 
 from pydantic import Field, computed_field
 
-from bot.core.path.reachability import Reachability
+from bot.core.flow.reachability import Reachability
 from bot.core.visit.probe import (
     Facts,
     PartialFacts,

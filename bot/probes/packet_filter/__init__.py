@@ -20,7 +20,7 @@ from pydantic import Field
 from bot.core.firewall.decision import parse_ruleset
 from bot.core.firewall.questions import find_hooks
 from bot.core.firewall.rules import UNKNOWN_MATCH, Ruleset, find_owner, find_service, remove_unfamiliar
-from bot.core.path.internal import is_internal
+from bot.core.hosts.address import is_internal
 from bot.core.text import sanitize_text
 from bot.core.visit.counters import HOST_WIDE, CounterFacts, Increase, Totals, make_item_key
 from bot.core.visit.file_reads import READ_TCP_TABLE

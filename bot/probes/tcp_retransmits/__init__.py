@@ -8,7 +8,7 @@ fragmentation.
 import re
 from collections.abc import Mapping, Sequence
 
-from bot.core.path.internal import is_internal
+from bot.core.hosts.address import is_internal
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Sampling, Scope
 from bot.core.visit.scripts import read_script

@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 
 import bot
+from bot.core.flow.packet_filter import Leg
 from bot.core.gate.requests import format_visit_request
 from bot.core.gate.table import PARAMETERS
 from bot.core.hosts.host import Host
 from bot.core.path.flow import Flow, bind_flow, join_known_addresses
-from bot.core.path.packet_filter import Leg
 from bot.core.path.question import MAX_ATTEMPTS, parse_question, reachable_address
 from bot.core.visit.probe import Probe
 from bot.core.visit.program import list_parameters

@@ -14,9 +14,9 @@ import pytest
 from bot.actions.process_terminate import TERMINATE
 from bot.adapters.ssh.installer import MAX_PER_HOUR
 from bot.core.change import host_response
+from bot.core.flow.packet_filter import Leg
 from bot.core.gate.requests import probe_file_name
 from bot.core.path.flow import Flow, bind_flow
-from bot.core.path.packet_filter import Leg
 from bot.core.visit.probe import Unknown
 from bot.probes import expected_paths, flow_attempts, flow_capture, sysctl_net
 from tests.core.gate.requests import plan_case

@@ -7,9 +7,9 @@ from dataclasses import replace
 
 import pytest
 
+from bot.core.flow.packet_filter import Leg
 from bot.core.path.capture import HostCapture, align_clocks, describe_packets
 from bot.core.path.packet import ARP, IPV4, CapturedPacket
-from bot.core.path.packet_filter import Leg
 from bot.core.path.pcapng import write_pcapng
 from bot.core.report.report import Role
 

@@ -6,8 +6,8 @@ from enum import StrEnum
 
 import pytest
 
+from bot.core.flow.kinds import BottleneckKind, DefectKind
 from bot.core.path.finding_ids import PathFindingId, order_checks
-from bot.core.path.kinds import BottleneckKind, DefectKind
 from bot.probes.flow_route import Defect
 from tests.playbooks.shipped import load_shipped
 from tests.playbooks.single_file import read_as_one_file

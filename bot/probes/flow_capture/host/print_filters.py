@@ -1,4 +1,4 @@
-# Prints the two filters for host/capture.py. It is appended to bot/core/path/packet_filter.py, which
+# Prints the two filters for host/capture.py. It is appended to bot/core/flow/packet_filter.py, which
 # provides `Leg`, `build_filter` and `chain`.
 #
 # Arguments: tcp|udp "SOURCE DESTINATION PORT ..." "NEXT_HOP ..."

@@ -3,6 +3,20 @@
 from collections.abc import Iterable
 from enum import StrEnum
 
+SLOW_MS = 900.0
+"""A lost SYN costs a second, which is far longer than a healthy handshake."""
+REACHED_OUTCOMES = frozenset({"answered", "connected", "closed"})
+"""Outcomes of attempts that reached the server."""
+OUTCOME_TEXTS = {
+    "refused": "connection refused",
+    "unreachable": "no route to host",
+    "silent": "connection timed out",
+    "mute": "connected, but the server sent no data",
+    "no port": "no free local port",
+    "sent": "some datagrams got no reply",
+    "forbidden": "not permitted on the client (EPERM), for example by a firewall rule or an eBPF program",
+}
+
 
 class Reachability(StrEnum):
     """What test connections from one host show about a server. Only `SILENT` supports "is not responding"."""
