@@ -38,11 +38,12 @@ def probe_file_name(probe: Probe[Any]) -> str:
 
 @cache
 def list_released_files() -> Mapping[str, Mapping[str, str]]:
-    """The file of each built-in probe by release, newest first. Today's parsers still read their output."""
+    """By release, newest first: the files by probe name or variant label. Today's parsers still read their output."""
     files_by_release = {}
     for section in read_script(__name__, "previous_probes.txt").split("\n\n"):
-        heading, *files = section.split()
-        files_by_release[heading.strip("[]")] = {file.partition(".")[0]: file for file in files}
+        heading, *lines = section.split()
+        entries = (line.rpartition("=") for line in lines)
+        files_by_release[heading.strip("[]")] = {label or file.partition(".")[0]: file for label, _, file in entries}
     return files_by_release
 
 

@@ -31,9 +31,9 @@ async def run_visit(shell: Shell, clock: Clock, host: Host, probes: Sequence[Pro
     older_files: dict[str, str] = {}
     for released_files in list_released_files().values():
         untried_files = {
-            probe.name: released_files[probe.name]
-            for probe in _list_missing_probes(raw_visit)
-            if released_files.get(probe.name) not in (None, older_files.get(probe.name), probe_file_name(probe))
+            probe.name: released_files[label]
+            for label, probe in _find_missing_probes(raw_visit).items()
+            if released_files.get(label) not in (None, older_files.get(probe.name), probe_file_name(probe))
         }
         if untried_files:
             older_files |= untried_files
@@ -71,21 +71,23 @@ async def _send_visit(
     return probes, nonce, started, output
 
 
-def _list_missing_probes(raw_visit: RawVisit) -> list[Probe[Any]]:
-    """The built-in probes that the gate lacks."""
+def _find_missing_probes(raw_visit: RawVisit) -> dict[str, Probe[Any]]:
+    """The built-in probes that the gate lacks, by their key in `list_released_files`."""
     probes, nonce, _, output = raw_visit
     if isinstance(output, HostFailure) or MISSING_PROBE_REASON.encode() not in output.stdout:
-        return []
+        return {}
     from bot.engine.show.topics import TOPIC_PROBES  # noqa: PLC0415 - not needed to start the visits
     from bot.probes._listings.sysctls import SELECTED_NAMESPACES  # noqa: PLC0415 - not needed to start the visits
+    from bot.probes._variants import VARIANT_BY_LABEL  # noqa: PLC0415 - not needed to start the visits
 
     readings = split_sections(output.stdout, probes, nonce=nonce).readings
     # A plugin's probe, or a variant that reads more than the ordinary one, has the same name but another meaning.
     ordinary_probes = (*catalog().values(), *TOPIC_PROBES, SELECTED_NAMESPACES)
-    ordinary_files = {probe_file_name(probe) for probe in ordinary_probes if not probe.package}
-    return [
-        probe
+    label_by_file = {probe_file_name(probe): probe.name for probe in ordinary_probes if not probe.package}
+    label_by_file |= {probe_file_name(variant): label for label, variant in VARIANT_BY_LABEL.items()}
+    return {
+        label: probe
         for probe in probes
-        if probe_file_name(probe) in ordinary_files
+        if (label := label_by_file.get(probe_file_name(probe)))
         and any(reading.stderr.startswith(MISSING_PROBE_REASON) for reading in readings.get(probe.name, {}).values())
-    ]
+    }

@@ -1,10 +1,12 @@
 """Takes the tables of `show` from a diagnosis's facts, for recordings and older gates, and names what they lack."""
 
-from collections.abc import Container
+from collections.abc import Container, Iterable
 
 from bot.core.text import format_count, format_first_names
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
+from bot.engine.show.tables import needs_other_keys
+from bot.engine.show.topic import Selection
 from bot.probes._listings.ipvs import TIMEOUT_NAMES, IpvsListing, ListedServer, ListedService
 from bot.probes._listings.queues import UNIX_NOT_READ, AcceptQueue, QueueListing
 from bot.probes._listings.sockets import SocketHolder, SocketListing
@@ -18,7 +20,7 @@ from bot.probes.sysctl_net import SysctlFacts
 from bot.probes.units import UnitsFacts
 
 
-def read_sockets(snapshot: Snapshot) -> SocketListing | Unknown:
+def read_sockets(snapshot: Snapshot, _selection: Selection) -> SocketListing | Unknown:
     facts = snapshot.facts("socket_fds")
     if not isinstance(facts, SocketFdsFacts):
         return _as_unknown(facts)
@@ -58,7 +60,7 @@ def _share_of_sockets(snapshot: Snapshot, facts: SocketFdsFacts) -> float | None
     return min(1.0, facts.total / max(1, sum(filter(None, counts))))
 
 
-def read_queues(snapshot: Snapshot) -> QueueListing | Unknown:
+def read_queues(snapshot: Snapshot, _selection: Selection) -> QueueListing | Unknown:
     facts = snapshot.facts("listen_queues")
     if not isinstance(facts, ListenFacts):
         return _as_unknown(facts)
@@ -74,10 +76,13 @@ def read_queues(snapshot: Snapshot) -> QueueListing | Unknown:
         if listener.send_q is not None  # `facts.unseen` says that ss is missing
     ]
     share, unseen = _check_namespaces(snapshot, facts.skipped)
-    return QueueListing(queues=queues, read=share, unseen=facts.unseen + unseen, notes=(UNIX_NOT_READ,))
+    notes = [UNIX_NOT_READ]
+    if names := _name_skipped(snapshot, facts.skipped):
+        notes.append(f"No connection is waiting in the network namespace of {names}, so it is not listed.")
+    return QueueListing(queues=queues, read=share, unseen=facts.unseen + unseen, notes=tuple(notes))
 
 
-def read_sysctls(snapshot: Snapshot) -> SysctlListing | Unknown:
+def read_sysctls(snapshot: Snapshot, selection: Selection) -> SysctlListing | Unknown:
     facts = snapshot.facts("sysctl_net")
     netns_facts = snapshot.facts("netns")
     if not isinstance(facts, SysctlFacts) or not isinstance(netns_facts, NetnsFacts):
@@ -87,11 +92,17 @@ def read_sysctls(snapshot: Snapshot) -> SysctlListing | Unknown:
         for namespace in sorted(netns_facts.namespaces.values(), key=lambda namespace: not namespace.host)
         if namespace.id in facts.namespaces
     }
-    share, unseen = _check_namespaces(snapshot, netns_facts.namespaces.keys() - namespaces.keys())
-    return SysctlListing(namespaces=namespaces, read=share, unseen=["only the common sysctls were searched", *unseen])
+    skipped = netns_facts.namespaces.keys() - namespaces.keys()
+    share, unseen = _check_namespaces(snapshot, skipped)
+    read_keys = {key for values in facts.namespaces.values() for key in values}
+    if needs_other_keys(selection, read_keys):
+        unseen.insert(0, "only the common sysctls were searched")
+    names = _name_skipped(snapshot, skipped)
+    notes = (f"The network namespace of {names} was not read, and may have other values.",) if names else ()
+    return SysctlListing(namespaces=namespaces, read=share, unseen=unseen, notes=notes)
 
 
-def read_ipvs(snapshot: Snapshot) -> IpvsListing | Unknown:
+def read_ipvs(snapshot: Snapshot, _selection: Selection) -> IpvsListing | Unknown:
     facts = snapshot.facts("ipvs")
     if not isinstance(facts, IpvsFacts):
         return _as_unknown(facts)
@@ -117,15 +128,27 @@ def read_ipvs(snapshot: Snapshot) -> IpvsListing | Unknown:
     return IpvsListing(services=services, timeouts=timeouts, read=share, unseen=facts.unseen + unseen)
 
 
-def _check_namespaces(snapshot: Snapshot, skipped: Container[str]) -> tuple[float | None, list[str]]:
-    """The share of the network namespaces that was read, and the names of the others."""
+def _check_namespaces(snapshot: Snapshot, skipped: Iterable[str]) -> tuple[float | None, list[str]]:
+    """The share of the network namespaces that was read, and the names of those that could not be read."""
     facts = snapshot.facts("netns")
     if not isinstance(facts, NetnsFacts):
         return None, []
-    labels = [item.label for netns, item in facts.namespaces.items() if netns in skipped or netns in facts.nameless]
+    labels = [item.label for netns, item in facts.namespaces.items() if netns in facts.nameless]
     labels += [f"net:[{netns}]" for netns in facts.pinned]
     unseen = [f"the network namespace of {format_first_names(labels, 3)} was not read"] if labels else []
-    return 1 - len(labels) / (len(facts.namespaces) + len(facts.pinned)), facts.unseen + unseen
+    read_count = len(facts.namespaces.keys() - {*skipped, *facts.nameless})
+    return read_count / (len(facts.namespaces) + len(facts.pinned)), facts.unseen + unseen
+
+
+def _name_skipped(snapshot: Snapshot, skipped: Container[str]) -> str:
+    """The quiet namespaces that a diagnosis leaves out. That is no failure to read them, so it only needs a note."""
+    facts = snapshot.facts("netns")
+    if not isinstance(facts, NetnsFacts):
+        return ""
+    labels = [
+        item.label for netns, item in facts.namespaces.items() if netns in skipped and netns not in facts.nameless
+    ]
+    return format_first_names(labels, 3) if labels else ""
 
 
 def _as_unknown(facts: Facts | Unknown | None) -> Unknown:

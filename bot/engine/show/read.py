@@ -188,8 +188,8 @@ def count_host(
     if topic.combine and visit.outcomes.keys() >= set(topic.more_probes):
         listing = topic.combine(visit, selection)
     if topic.fallback and topic.probe.name not in visit.outcomes:
-        listing = topic.fallback.read(visit)
-        if host.uses_gate:
+        listing = topic.fallback.read(visit, selection)
+        if host.uses_gate and (not isinstance(listing, Listing) or listing.unseen):
             gaps.append(f"its gate is outdated. For a complete answer, {REINSTALL_ADVICE}")
     seconds = round(visit.seconds, 3)
     if not isinstance(listing, Listing):

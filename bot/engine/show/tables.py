@@ -133,6 +133,12 @@ def widen_sysctl_probe(selection: Selection) -> list[Probe[Any]]:
     return [sysctl_net.widen_probe(_split_key(selection)[0])]
 
 
+def needs_other_keys(selection: Selection, read_keys: set[str]) -> bool:
+    """Whether the filter can select a sysctl other than `read_keys`. Earlier releases read fewer common ones."""
+    key, _ = _split_key(selection)
+    return bool(key) and key not in map(_to_dotted, read_keys)
+
+
 def list_sysctls(listing: sysctls.SysctlListing, selection: Selection) -> list[Row]:
     """One row for each value of a key, with the namespaces that have it. The host's own value is first."""
     namespaces = [namespace for netns, namespace in listing.namespaces.items() if selection.includes(netns)]

@@ -49,7 +49,7 @@ class Fallback:
     """Takes what it can from the probes of a diagnosis, which are all that a recording or an older gate has."""
 
     probes: tuple[str, ...]
-    read: Callable[[Snapshot], Listing | Unknown]
+    read: Callable[[Snapshot, Selection], Listing | Unknown]
     list_variants: Callable[[Selection], Sequence[Probe[Any]]] = lambda _selection: ()
 
 

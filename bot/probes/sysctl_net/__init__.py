@@ -151,10 +151,10 @@ def require_readable_key(key: str) -> None:
 def widen_probe(key: str) -> Probe[SysctlFacts]:
     """Return a probe that enters every namespace and also reads `key`. Raises RequestError for a forbidden key.
 
-    The gates of releases up to 0.3 have this variant, so its text must not change.
+    It serves the gates of releases up to 0.3, whose `KEYS` are fewer, so a common key is passed as well.
     """
     require_readable_key(key)
-    is_extra_key = re.fullmatch(r"net(?:\.[\w-]{1,64}){2,8}", key, re.ASCII) and key not in KEYS
+    is_full_key = re.fullmatch(r"net(?:\.[\w-]{1,64}){2,8}", key, re.ASCII)
     gather = replace(_build_gather(_PATHS, 0), extra_script='[ -z "$sysctl_path" ] || grep -sH "" "$sysctl_path"')
-    extra_path = SYSCTL_ROOT + key.replace(".", "/") if is_extra_key else ""
+    extra_path = SYSCTL_ROOT + key.replace(".", "/") if is_full_key else ""
     return with_parameters(replace(PROBE, gather=gather), sysctl_path=extra_path)

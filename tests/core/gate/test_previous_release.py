@@ -16,6 +16,7 @@ from bot.engine.ports.hosts import ProgramOutput
 from bot.engine.show.read import TopicReader, count_host
 from bot.engine.show.topics import TOPICS
 from bot.probes._listings import sysctls
+from bot.probes._variants import VARIANT_BY_LABEL
 from tests.fakes.gate import GateHost, install_released_gate
 
 pytestmark = pytest.mark.needs("namespaces", "git", "ip", "ss")
@@ -53,7 +54,7 @@ def test_the_listed_files_are_those_of_the_release(gate, release):
     installed = {file.name for file in (gate.root / "current/probes").iterdir()}
     listed = list_released_files()[release]
     assert set(listed.values()) <= installed
-    assert set(listed) == {name.partition(".")[0] for name in installed}
+    assert listed.keys() - VARIANT_BY_LABEL.keys() == {name.partition(".")[0] for name in installed}
 
 
 def list_failures(snapshot):
@@ -84,6 +85,15 @@ async def test_leads_get_the_sysctls(gate):
     assert "net.core.somaxconn" in namespace.values
 
 
+@pytest.mark.parametrize("label", VARIANT_BY_LABEL)
+@pytest.mark.parametrize("release", ["0.4.0"], indirect=True)
+async def test_a_variant_is_replaced_by_that_of_the_previous_gate(gate, release, label):
+    shell = GateShell(gate)
+    snapshot = await Observer(shell, SystemClock(), PROBES).run_probe(HOST, VARIANT_BY_LABEL[label])
+    assert list_failures(snapshot) == {}
+    assert list_released_files()[release][label] in shell.requests[-1]
+
+
 async def test_a_variant_is_not_replaced_by_the_ordinary_probe(gate):
     shell = GateShell(gate)
     variant = replace(PROBES["identity"], timeout=99)
@@ -92,12 +102,30 @@ async def test_a_variant_is_not_replaced_by_the_ordinary_probe(gate):
     assert len(shell.requests) == 1
 
 
-@pytest.mark.parametrize("topic", TOPICS)
+async def read_topic(gate, topic, match=""):
+    reader = TopicReader(Observer(GateShell(gate), SystemClock(), PROBES), TOPICS[topic], match)
+    return count_host(topic, HOST, await reader.visit(HOST), match)
+
+
+@pytest.mark.parametrize(
+    ("topic", "match"), [*((name, "") for name, topic in TOPICS.items() if not topic.fallback), ("sysctl", "tcp_*")]
+)
 @pytest.mark.parametrize("release", ["0.3.0"], indirect=True)
-async def test_show_says_how_to_upgrade_a_gate_without_it(gate, topic):
-    reader = TopicReader(Observer(GateShell(gate), SystemClock(), PROBES), TOPICS[topic])
-    counts = count_host(topic, HOST, await reader.visit(HOST))
-    assert "netdiag gate script" in " ".join(counts.unread)
+async def test_show_says_how_to_upgrade_a_gate_without_it(gate, topic, match):
+    assert "netdiag gate script" in " ".join((await read_topic(gate, topic, match)).unread)
+
+
+@pytest.mark.parametrize("key", ["net.core.somaxconn", "net.ipv4.tcp_sack", "net.ipv4.ipfrag_high_thresh", ""])
+@pytest.mark.parametrize("release", ["0.3.0"], indirect=True)
+async def test_a_gate_without_show_reads_a_sysctl_completely(gate, key):
+    counts = await read_topic(gate, "sysctl", key)
+    assert (bool(counts.rows), counts.unread) == (True, ())
+
+
+@pytest.mark.parametrize("topic", ["queues", "ipvs-table"])
+@pytest.mark.parametrize("release", ["0.3.0"], indirect=True)
+async def test_a_gate_without_show_reads_its_tables_completely(gate, topic):
+    assert (await read_topic(gate, topic)).unread == ()
 
 
 @pytest.mark.parametrize(
@@ -105,5 +133,4 @@ async def test_show_says_how_to_upgrade_a_gate_without_it(gate, topic):
 )
 @pytest.mark.parametrize("release", ["0.4.0"], indirect=True)
 async def test_show_uses_the_probes_of_the_previous_gate(gate, topic, match):
-    reader = TopicReader(Observer(GateShell(gate), SystemClock(), PROBES), TOPICS[topic], match)
-    assert count_host(topic, HOST, await reader.visit(HOST), match).unread == ()
+    assert (await read_topic(gate, topic, match)).unread == ()

@@ -72,11 +72,21 @@ def test_a_diagnosis_of_queues_is_shown_with_the_namespaces_that_it_skipped() ->
     facts = ListenFacts(listeners=[make_blank_facts(Listener, local="0.0.0.0:443", send_q=128)], skipped=["4026532414"])
     counts = count_from_facts(CountedThing.QUEUES, listen_queues=facts, netns=NETNS_FACTS)
     label = NETNS_FACTS.namespaces["4026532414"].label
-    assert list(list_gaps(counts, 2)) == [f"the network namespace of {label} was not read"]
-    assert (summarize_counts(counts), counts.hosts[0].read) == (
-        "node-3: all TCP accept queues are empty (incomplete)",
-        0.5,
+    assert label in counts.hosts[0].notes[-1]
+    assert (summarize_counts(counts), counts.hosts[0].read) == ("node-3: all TCP accept queues are empty", 0.5)
+
+
+@pytest.mark.parametrize(("nameless", "is_known"), [([], True), (["4026532414"], False)], ids=["quiet", "unreadable"])
+def test_a_sysctl_names_the_namespaces_that_a_diagnosis_did_not_read(nameless, is_known) -> None:
+    values = {netns: {"net.core.somaxconn": "128"} for netns, item in NETNS_FACTS.namespaces.items() if item.host}
+    netns = NETNS_FACTS.model_copy(update={"nameless": nameless})
+    counts = count_from_facts(
+        CountedThing.SYSCTL, "net.core.somaxconn", netns=netns, sysctl_net=SysctlFacts(namespaces=values)
     )
+    (host,) = counts.hosts
+    (remark,) = (*host.notes, *host.unread)
+    assert NETNS_FACTS.namespaces["4026532414"].label in remark
+    assert (counts.known, host.read) == (is_known, 0.5)
 
 
 QUEUE_CASES = {
@@ -141,6 +151,30 @@ def test_a_sysctl_has_one_row_for_each_value_and_a_full_key_selects_no_other() -
 
     assert (list_values("somaxconn"), list_values("budget")) == (["4096", "128"], ["300", "2000"])
     assert (list_values("net.core.netdev_budget"), list_values("net.nothing")) == (["300"], [])
+
+
+@pytest.mark.parametrize("has_gate", [False, True], ids=["recording", "older gate"])
+@pytest.mark.parametrize(
+    ("match", "is_complete"),
+    [
+        ("", True),
+        ("net.core.somaxconn", True),
+        ("/proc/sys/net/core/somaxconn", True),
+        ("net.ipv4.tcp_sack", True),
+        ("net.ipv4.ipfrag_high_thresh", False),
+        ("net.ipv4.tcp_ecn", False),
+        ("net.core.*", False),
+        ("keepalive", False),
+    ],
+)
+def test_a_diagnosis_answers_completely_for_the_sysctls_that_it_reads(match, is_complete, has_gate) -> None:
+    values = {"net.core.somaxconn": "4096", "net.ipv4.tcp_sack": "1"}
+    facts = SysctlFacts(namespaces=dict.fromkeys(NETNS_FACTS.namespaces, values))
+    outcomes = {"netns": (NETNS_FACTS,), "sysctl_net": (facts,)}
+    visit = Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "", outcomes)
+    counts = count_host(CountedThing.SYSCTL, Host(name="node-3", address="192.0.2.13", gate=has_gate), visit, match)
+    assert counts.is_complete is is_complete
+    assert ("netdiag gate script" in " ".join(counts.unread)) is (has_gate and not is_complete)
 
 
 def test_only_a_well_formed_key_without_a_secret_reaches_the_host() -> None:

@@ -1,0 +1,18 @@
+"""Lists the variants that read more than the probe of the same name, which therefore cannot replace them."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from bot.core.visit.probe import Probe
+from bot.probes._shared.rp_filter_senders import SENDERS
+from bot.probes.failing_flows.follow_up import RARE_FAILURES
+from bot.probes.listen_queues import EVERY_LISTENER
+from bot.probes.sysctl_net import widen_probe
+
+VARIANT_BY_LABEL: Mapping[str, Probe[Any]] = {
+    "every_listener": EVERY_LISTENER,
+    "rare_failures": RARE_FAILURES,
+    "rp_filter_senders": SENDERS,
+    "widened_sysctls": widen_probe(""),
+}
+"""`bot/core/gate/previous_probes.txt` has the files of earlier releases under these labels."""
