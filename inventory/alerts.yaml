@@ -26,6 +26,6 @@ routes:                       # the first route whose labels all match applies
   #   match: {job: shop}
   #   host: "{target}"        # a label of the alert. Without `host`, the host is found by `node`, `instance` and others
   #   by: role                # all hosts whose label `role` in the inventory is the alert's `target`
-  - {name: told-only, match_re: {severity: "info|none"}, diagnose: false}
+  - {name: notify-only, match_re: {severity: "info|none"}, diagnose: false}
 
 default: {}                   # every other alert. Without it, unmatched alerts are not posted

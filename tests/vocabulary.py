@@ -32,7 +32,9 @@ REPLACEMENTS = {
     "standing": "account",
     "tell": "notify or on_progress",
     "told": "notified",
+    "untold": "unposted",
     "wish": "change_request",
+    "wished": "requested",
 }
 STANDARD_PHRASES = re.compile(r"looks?_(up|like)|fire_time")
 """`get_next_fire_time` is APScheduler's name."""
@@ -52,6 +54,7 @@ RELEASED_NAMES_BY_FILE = {
     "bot/core/sweep/digest.py": {"told", "blind", "sighted"},
     "bot/core/sweep/run.py": {"told"},
     "bot/core/trends/retention.py": {"fires"},
+    "bot/engine/alert/inbox.py": {"untold"},
     "bot/engine/diagnosis/check_access.py": {"root_remedy"},
     "bot/engine/ports/operations.py": {"tell"},
     "bot/engine/sweep/sweeper.py": {"tell"},

@@ -737,7 +737,7 @@ table-was-full:
 
 listener-was-flooded:
   'e.kind == "syn-flood"':
-    case: told-for-information
+    case: information-only
     result: 'info'
 
 network-loop:

@@ -1,5 +1,5 @@
-# What people write wrong in their first playbook, and what they are told: the place, the cause and the remedy. Each mistake
-# replaces a part of the sound file.
+# Common mistakes in a first playbook, with the error message for each: its location, cause and fix. Each mistake
+# replaces a part of the valid file.
 
 playbook: |
   name: slow-server
@@ -40,363 +40,363 @@ in playbooks:
   # YAML
   a tab:
     write: ["    when:", "\twhen:"]
-    told: 'slow-server.yaml:9: invalid YAML: column 1 has a tab, but YAML must be indented with spaces; replace it with spaces'
+    message: 'slow-server.yaml:9: invalid YAML: column 1 has a tab, but YAML must be indented with spaces; replace it with spaces'
   no closing quote:
     write: ['clients wait"', 'clients wait']
-    told: 'slow-server.yaml:14: invalid YAML: the string that starts here has no closing quote'
+    message: 'slow-server.yaml:14: invalid YAML: the string that starts here has no closing quote'
   an exclamation mark begins a value:
     write: ["when: q.recv_q", "when: !q.recv_q"]
-    told: 'slow-server.yaml:9: invalid YAML: "!" starts a YAML tag: write ''!q.recv_q > 10 && rate(q.netns, "ListenDrops") > 1.0'''
+    message: 'slow-server.yaml:9: invalid YAML: "!" starts a YAML tag: write ''!q.recv_q > 10 && rate(q.netns, "ListenDrops") > 1.0'''
   an exclamation mark before a bracket:
     write: ["when: q.recv_q > 10", "when: !(q.recv_q > 10)"]
-    told: 'slow-server.yaml:9: invalid YAML: "!" starts a YAML tag: write ''!(q.recv_q > 10) && rate(q.netns, "ListenDrops") > 1.0'''
+    message: 'slow-server.yaml:9: invalid YAML: "!" starts a YAML tag: write ''!(q.recv_q > 10) && rate(q.netns, "ListenDrops") > 1.0'''
   an exclamation mark before a name alone:
     write: ['q.recv_q > 10 && rate(q.netns, "ListenDrops") > 1.0', "!q.busy"]
-    told: 'slow-server.yaml:9: "!" starts a YAML tag: write ''!q.busy'''
+    message: 'slow-server.yaml:9: "!" starts a YAML tag: write ''!q.busy'''
   an exclamation mark before brackets alone:
     write: ['q.recv_q > 10 && rate(q.netns, "ListenDrops") > 1.0', "!(q.recv_q < 10)"]
-    told: 'slow-server.yaml:9: "!" starts a YAML tag: write ''!(q.recv_q < 10)'''
+    message: 'slow-server.yaml:9: "!" starts a YAML tag: write ''!(q.recv_q < 10)'''
   a tag:
     write: ['"{q.process}: {q.recv_q} clients wait"', "!include texts.yaml"]
-    told: 'slow-server.yaml:14: tags (!include) are not supported; use plain data, or if it is a string, write ''!include texts.yaml'''
+    message: 'slow-server.yaml:14: tags (!include) are not supported; use plain data, or if it is a string, write ''!include texts.yaml'''
   a bracket in a text between braces:
     write: ["probes:", "params:\n  port: {type: string, about: ports, such as `[80]`}\nprobes:"]
-    told: 'slow-server.yaml:5: invalid YAML: a string containing "," needs quotes here: write about: ''ports, such as `[80]`'''
+    message: 'slow-server.yaml:5: invalid YAML: a string containing "," needs quotes here: write about: ''ports, such as `[80]`'''
   a colon in a text between braces:
     write: ["probes:", "params:\n  many: {type: integer, about: limit: how many}\nprobes:"]
-    told: 'slow-server.yaml:5: invalid YAML: a string containing ":" needs quotes here: write about: ''limit: how many'''
+    message: 'slow-server.yaml:5: invalid YAML: a string containing ":" needs quotes here: write about: ''limit: how many'''
   braces over several lines:
     write: ["probes:", "params:\n  many: {type: integer,\n         about: limit: how many}\nprobes:"]
-    told: 'slow-server.yaml:6: invalid YAML: a string containing ":" needs quotes here: write about: ''limit: how many'''
+    message: 'slow-server.yaml:6: invalid YAML: a string containing ":" needs quotes here: write about: ''limit: how many'''
   an exclamation mark between braces:
     write: ["{port: q.port}", "{port: !q.port}"]
-    told: 'slow-server.yaml:11: invalid YAML: "!" starts a YAML tag: write ''!q.port'''
+    message: 'slow-server.yaml:11: invalid YAML: "!" starts a YAML tag: write ''!q.port'''
   a comma in a text between braces:
     write: ["probes:", "params:\n  port: {type: string, about: a port, such as 80}\nprobes:"]
-    told: 'slow-server.yaml:5: unknown key "such as 80" in params.port: if it is part of the preceding text, quote the whole value'
+    message: 'slow-server.yaml:5: unknown key "such as 80" in params.port: if it is part of the preceding text, quote the whole value'
   a quote that is open to the end:
     write: ['"4096"}', '"4096}']
-    told: 'slow-server.yaml:18: invalid YAML: the string that starts here has no closing quote'
+    message: 'slow-server.yaml:18: invalid YAML: the string that starts here has no closing quote'
   a backslash in double quotes:
     write: ['q.recv_q > 10 && rate(q.netns, "ListenDrops") > 1.0', "\"q.process.matches('^shop\\.')\""]
-    told: 'slow-server.yaml:9: invalid YAML: a backslash in double quotes starts an escape sequence: use single quotes ('')'
+    message: 'slow-server.yaml:9: invalid YAML: a backslash in double quotes starts an escape sequence: use single quotes ('')'
   a list in the line of its key:
     write: ["probes: [listen_queues, tcp_ext, sysctl_net]", "probes: - listen_queues"]
-    told: 'slow-server.yaml:4: invalid YAML: list items must start on the next line, each with "- "'
+    message: 'slow-server.yaml:4: invalid YAML: list items must start on the next line, each with "- "'
   an item too far to the right:
     write: ["probes: [listen_queues, tcp_ext, sysctl_net]", "probes:\n- listen_queues\n - tcp_ext"]
-    told:
+    message:
       - 'slow-server.yaml:5: probes.0: unknown probe "listen_queues - tcp_ext"; did you mean "listen_queues"?'
       - 'slow-server.yaml:9: findings.queue-long.each: the probe listen_queues is not listed: add "listen_queues" to probes (column 14)'
       - 'slow-server.yaml:11: findings.queue-long.when: rate reads tcp_ext: add "tcp_ext" to probes'
   a sign that begins a text of several lines:
     write: ["because: The server", "because: > 10 clients wait: the server"]
-    told: 'slow-server.yaml:15: invalid YAML: an unquoted string cannot start with ">": write ''> 10 clients wait: the server accepts too slowly.'''
+    message: 'slow-server.yaml:15: invalid YAML: an unquoted string cannot start with ">": write ''> 10 clients wait: the server accepts too slowly.'''
   a brace begins a text:
     write: ['"{q.process}: {q.recv_q} clients wait"', "{q.process} has {q.recv_q} clients"]
-    told: 'slow-server.yaml:14: invalid YAML: a string that starts with "{" needs quotes: write ''{q.process} has {q.recv_q} clients'''
+    message: 'slow-server.yaml:14: invalid YAML: a string that starts with "{" needs quotes: write ''{q.process} has {q.recv_q} clients'''
   a brace begins a text that is nothing else:
     write: ['"{q.process}: {q.recv_q} clients wait"', "{q.process}"]
-    told: 'slow-server.yaml:14: findings.0.say: must be a string: quote a string that starts with "{"'
+    message: 'slow-server.yaml:14: findings.0.say: must be a string: quote a string that starts with "{"'
   a colon in a text:
     write: ["because: The server", "because: Too slow: the server"]
-    told: 'slow-server.yaml:15: invalid YAML: ": " in an unquoted string starts a new key: write ''Too slow: the server accepts too slowly.'''
+    message: 'slow-server.yaml:15: invalid YAML: ": " in an unquoted string starts a new key: write ''Too slow: the server accepts too slowly.'''
   a hash in a text:
     write: ["because: The server", "because: Server #1"]
-    told: 'note: slow-server.yaml:15: findings.queue-long.because: the text ends before "#", which starts a comment: quote the whole value if that is not intended'
+    message: 'note: slow-server.yaml:15: findings.queue-long.because: the text ends before "#", which starts a comment: quote the whole value if that is not intended'
   an expression begins with a quote:
     write: ["when: q.recv_q", 'when: "a" != q.process && q.recv_q']
-    told: 'slow-server.yaml:9: invalid YAML: the value ends at its second quote, but the line continues: put the whole value in single quotes (''), and double any single quote inside it'
+    message: 'slow-server.yaml:9: invalid YAML: the value ends at its second quote, but the line continues: put the whole value in single quotes (''), and double any single quote inside it'
   double quotes within double quotes:
     write: ["{q.recv_q} clients", '{rate(q.netns, "ListenDrops")} clients']
-    told: 'slow-server.yaml:14: invalid YAML: the value ends at its second quote, but the line continues: put the whole value in single quotes (''), and double any single quote inside it'
+    message: 'slow-server.yaml:14: invalid YAML: the value ends at its second quote, but the line continues: put the whole value in single quotes (''), and double any single quote inside it'
   a text begins with an at sign:
     write: ["because: The server", "because: @shop"]
-    told: 'slow-server.yaml:15: invalid YAML: an unquoted string cannot start with "@": write ''@shop accepts too slowly.'''
+    message: 'slow-server.yaml:15: invalid YAML: an unquoted string cannot start with "@": write ''@shop accepts too slowly.'''
   a text begins with a star:
     write: ["because: The server", "because: *shop* "]
-    told: 'slow-server.yaml:15: invalid YAML: an unquoted string cannot start with "*": write ''*shop*  accepts too slowly.'''
+    message: 'slow-server.yaml:15: invalid YAML: an unquoted string cannot start with "*": write ''*shop*  accepts too slowly.'''
   a text begins with a percent sign:
     write: ["because: The server", "because: %shop"]
-    told: 'slow-server.yaml:15: invalid YAML: an unquoted string cannot start with "%": write ''%shop accepts too slowly.'''
+    message: 'slow-server.yaml:15: invalid YAML: an unquoted string cannot start with "%": write ''%shop accepts too slowly.'''
   a text begins with a backtick:
     write: ["because: The server", "because: `shop`"]
-    told: 'slow-server.yaml:15: invalid YAML: an unquoted string cannot start with "`": write ''`shop` accepts too slowly.'''
+    message: 'slow-server.yaml:15: invalid YAML: an unquoted string cannot start with "`": write ''`shop` accepts too slowly.'''
   no blank after the colon:
     write: ["severity: warning", "severity:warning"]
-    told: 'slow-server.yaml:10: invalid YAML: a space is missing after the colon: "severity: …"'
+    message: 'slow-server.yaml:10: invalid YAML: a space is missing after the colon: "severity: …"'
   no colon:
     write: ["severity: warning", "severity warning"]
-    told: 'slow-server.yaml:10: invalid YAML: expected "key: value", or "- " before a list item'
+    message: 'slow-server.yaml:10: invalid YAML: expected "key: value", or "- " before a list item'
   no colon in the first line:
     write: ["name: slow-server", "name slow-server"]
-    told: 'slow-server.yaml:1: invalid YAML: expected "key: value", or "- " before a list item'
+    message: 'slow-server.yaml:1: invalid YAML: expected "key: value", or "- " before a list item'
   a sign too much:
     write: ["    severity: warning", "    *severity: warning"]
-    told: 'slow-server.yaml:10: aliases (*severity) are not supported; repeat the value here, or quote it if it is text'
+    message: 'slow-server.yaml:10: aliases (*severity) are not supported; repeat the value here, or quote it if it is text'
   a key too far to the right:
     write: ["    severity: warning", "      severity: warning"]
-    told: 'slow-server.yaml:10: invalid YAML: this key starts further right than the one above: sibling keys must have the same indentation'
+    message: 'slow-server.yaml:10: invalid YAML: this key starts further right than the one above: sibling keys must have the same indentation'
   a key too far to the left:
     write: ["    severity: warning", "   severity: warning"]
-    told: 'slow-server.yaml:10: invalid YAML: this key starts further left than the one above: sibling keys must have the same indentation'
+    message: 'slow-server.yaml:10: invalid YAML: this key starts further left than the one above: sibling keys must have the same indentation'
   a list without its end:
     write: ["sysctl_net]", "sysctl_net"]
-    told: 'slow-server.yaml:4: invalid YAML: "[" has no closing "]", or a comma is missing between its items'
+    message: 'slow-server.yaml:4: invalid YAML: "[" has no closing "]", or a comma is missing between its items'
   a key twice:
     write: ["    severity: warning", "    severity: warning\n    severity: info"]
-    told: 'slow-server.yaml:11: duplicate key "severity" (first on line 10); keep one'
+    message: 'slow-server.yaml:11: duplicate key "severity" (first on line 10); keep one'
   no dash:
     write: ["- id: queue-long", "  id: queue-long"]
-    told: 'slow-server.yaml:5: findings: must be a list: put it in [ ], or start each item with "- "'
+    message: 'slow-server.yaml:5: findings: must be a list: put it in [ ], or start each item with "- "'
   a name in place of a list:
     write: ["[listen_queues, tcp_ext, sysctl_net]", "listen_queues"]
-    told: 'slow-server.yaml:4: probes: must be a list, not "listen_queues": write [listen_queues]'
+    message: 'slow-server.yaml:4: probes: must be a list, not "listen_queues": write [listen_queues]'
   two files in one:
     write: ["name: slow-server", "---\nname: slow-server\n---"]
-    told: 'slow-server.yaml:3: a second document starts here; use one file per document'
+    message: 'slow-server.yaml:3: a second document starts here; use one file per document'
   # keys
   a misspelt key:
     write: ["severity:", "sevrity:"]
-    told: 'slow-server.yaml:10: unknown key "sevrity" in findings.0; did you mean "severity"?'
+    message: 'slow-server.yaml:10: unknown key "sevrity" in findings.0; did you mean "severity"?'
   a key of another tool:
     write: ["    when:", "    expr:"]
-    told: 'slow-server.yaml:9: unknown key "expr" in findings.0; did you mean "when"?'
+    message: 'slow-server.yaml:9: unknown key "expr" in findings.0; did you mean "when"?'
   a word of its own for the text:
     write: ["    say:", "    message:"]
-    told: 'slow-server.yaml:14: unknown key "message" in findings.0; did you mean "summary"?'
+    message: 'slow-server.yaml:14: unknown key "message" in findings.0; did you mean "summary"?'
   a word of its own for the id:
     write: ["- id:", "- name:"]
-    told: 'slow-server.yaml:6: unknown key "name" in findings.0; did you mean "id"?'
+    message: 'slow-server.yaml:6: unknown key "name" in findings.0; did you mean "id"?'
   a severity that there is not:
     write: ["severity: warning", "severity: high"]
-    told: 'slow-server.yaml:10: findings.0.severity: must be critical, warning or info, not "high"'
+    message: 'slow-server.yaml:10: findings.0.severity: must be critical, warning or info, not "high"'
   a severity in capitals:
     write: ["severity: warning", "severity: WARNING"]
-    told: 'slow-server.yaml:10: findings.0.severity: must be critical, warning or info, not "WARNING": write warning'
+    message: 'slow-server.yaml:10: findings.0.severity: must be critical, warning or info, not "WARNING": write warning'
   an id with blanks:
     write: ["queue-long", "Queue long"]
-    told: 'slow-server.yaml:6: findings.0.id: must be lowercase words with hyphens, such as "queue-long", not "Queue long"'
+    message: 'slow-server.yaml:6: findings.0.id: must be lowercase words with hyphens, such as "queue-long", not "Queue long"'
   a missing key:
     write: ["  - id: queue-long\n    ", "  - "]
-    told: 'slow-server.yaml:6: findings.0: "id" is missing'
+    message: 'slow-server.yaml:6: findings.0: "id" is missing'
   a name that is not the file's:
     write: ["name: slow-server", "name: slow-servers"]
-    told: 'slow-server.yaml:1: name: must match the name of the file or directory'
+    message: 'slow-server.yaml:1: name: must match the name of the file or directory'
   a misspelt probe:
     write: ["tcp_ext", "tcp_ex"]
-    told:
+    message:
       - 'slow-server.yaml:4: probes.1: unknown probe "tcp_ex"; did you mean "tcp_ext"?'
       - 'slow-server.yaml:9: findings.queue-long.when: rate reads tcp_ext: add "tcp_ext" to probes'
   a probe that is not listed:
     write: ["[listen_queues, tcp_ext, sysctl_net]", "[listen_queues, sysctl_net]"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: rate reads tcp_ext: add "tcp_ext" to probes'
+    message: 'slow-server.yaml:9: findings.queue-long.when: rate reads tcp_ext: add "tcp_ext" to probes'
   a fact of a probe that is not listed:
     write: ["q.recv_q > 10", "q.recv_q > 10 && netns.namespaces.size() > 0"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: the probe netns is not listed: add "netns" to probes (column 23)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: the probe netns is not listed: add "netns" to probes (column 23)'
   each without as:
     write: ["    as: q\n", ""]
-    told: 'slow-server.yaml:7: findings.queue-long.each: "each" needs "as": a name for each item'
+    message: 'slow-server.yaml:7: findings.queue-long.each: "each" needs "as": a name for each item'
   an action in place of a list:
     write: ["offer:\n      - action: sysctl.set\n        with", "offer:\n        action: sysctl.set\n        with"]
-    told: 'slow-server.yaml:16: findings.0.offer: must be a list: put it in [ ], or start each item with "- "'
+    message: 'slow-server.yaml:16: findings.0.offer: must be a list: put it in [ ], or start each item with "- "'
   a key with nothing below it:
     write: ["    offer:\n      - action: sysctl.set\n        with: {netns: \"{q.netns}\", key: net.core.somaxconn, value: \"4096\"}\n", "    offer:\n"]
-    told: 'slow-server.yaml:16: findings.0.offer: must be a list, but is empty: add a value or remove the key'
+    message: 'slow-server.yaml:16: findings.0.offer: must be a list, but is empty: add a value or remove the key'
   a number of samples alone:
     write: ["    severity:", "    confirm: 2\n    severity:"]
-    told: 'slow-server.yaml:10: findings.0.confirm: must be "N of M", such as 2 of 3, not 2'
+    message: 'slow-server.yaml:10: findings.0.confirm: must be "N of M", such as 2 of 3, not 2'
   # expressions
   not, at the beginning:
     write: ["q.recv_q > 10", "not q.recv_q > 10"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: use !(…) instead of "not"; in YAML, quote a value that starts with ! (column 1)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: use !(…) instead of "not"; in YAML, quote a value that starts with ! (column 1)'
   a misspelt function of a text:
     write: ["q.recv_q > 10", 'q.process.contain("shop")']
-    told: 'slow-server.yaml:9: findings.queue-long.when: unknown name "contain"; did you mean "contains"? (column 18)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: unknown name "contain"; did you mean "contains"? (column 18)'
   other hosts without across:
     write: ["q.recv_q > 10", "others.size() > 0"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: others is available only with across: add `across: [PROBE]` (column 1)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: others is available only with across: add `across: [PROBE]` (column 1)'
   something in common without hosts to compare:
     write: ["    severity:", "    match: '[1]'\n    severity:"]
-    told: 'slow-server.yaml:10: findings.queue-long.match: match needs across, which lists the probes to compare'
+    message: 'slow-server.yaml:10: findings.queue-long.match: match needs across, which lists the probes to compare'
   the same moment without something in common:
     write: ["    severity:", "    same_moment: true\n    severity:"]
-    told: 'slow-server.yaml:10: findings.queue-long.same_moment: same_moment needs match, which selects the hosts to compare'
+    message: 'slow-server.yaml:10: findings.queue-long.same_moment: same_moment needs match, which selects the hosts to compare'
   arguments in the wrong order:
     write: ['rate(q.netns, "ListenDrops")', 'rate("ListenDrops", q.netns)']
-    told: 'slow-server.yaml:9: findings.queue-long.when: the network namespace comes first: write rate(q.netns, "ListenDrops") (column 23)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: the network namespace comes first: write rate(q.netns, "ListenDrops") (column 23)'
   a name in place of a namespace id:
     write: ['rate(q.netns, "ListenDrops")', 'rate("shop", "ListenDrops")']
-    told: 'slow-server.yaml:9: findings.queue-long.when: "shop" is not a network namespace: use "host" for the host itself, or an id such as q.netns (column 23)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: "shop" is not a network namespace: use "host" for the host itself, or an id such as q.netns (column 23)'
   the host as the second argument:
     write: ['rate(q.netns, "ListenDrops")', 'rate("ListenDrops", "host")']
-    told: 'slow-server.yaml:9: findings.queue-long.when: the network namespace comes first: write rate("host", "ListenDrops") (column 23)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: the network namespace comes first: write rate("host", "ListenDrops") (column 23)'
   one equals sign:
     write: ["q.recv_q > 10", "q.recv_q = 10"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: use == instead of "=" (column 10)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: use == instead of "=" (column 10)'
   and:
     write: ["10 && rate", "10 and rate"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: use && instead of "and" (column 15)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: use && instead of "and" (column 15)'
   a text without quotes:
     write: ["q.recv_q > 10", "q.process == nginx"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: unknown name "nginx"; for a string, write "nginx" (column 14)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: unknown name "nginx"; for a string, write "nginx" (column 14)'
   a misspelt fact:
     write: ["q.recv_q > 10", "q.recvq > 10"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: Listener has no field "recvq"; did you mean "recv_q"? (column 2)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: Listener has no field "recvq"; did you mean "recv_q"? (column 2)'
   a fraction and an integer:
     write: ["> 1.0", "> 1"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: ">" cannot be applied to a float and an integer; write 1.0 instead of 1, or use double(x) (column 47)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: ">" cannot be applied to a float and an integer; write 1.0 instead of 1, or use double(x) (column 47)'
   a setting is text:
     write: ["q.recv_q > 10", 'q.recv_q > sysctl(q.netns, "net.core.somaxconn")']
-    told: 'slow-server.yaml:9: findings.queue-long.when: ">" cannot be applied to an integer and a string; write 80 instead of "80", or convert the string with int(x) (column 10)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: ">" cannot be applied to an integer and a string; write 80 instead of "80", or convert the string with int(x) (column 10)'
   a fact that is looked for like a key:
     write: ["q.recv_q > 10", '(q.port == 80 || "drops" in q)']
-    told: 'slow-server.yaml:9: findings.queue-long.when: "in" needs a list or a map, not Listener: use has(x.name) to test for a field (column 26)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: "in" needs a list or a map, not Listener: use has(x.name) to test for a field (column 26)'
   a function of Python:
     write: ["q.recv_q > 10", "len(q.process) > 10"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: unknown name "len"; use size(x) (column 4)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: unknown name "len"; use size(x) (column 4)'
   a typographic quote:
     write: ['"ListenDrops"', "“ListenDrops”"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: curly quotes are not allowed: use " or '' (column 32)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: curly quotes are not allowed: use " or '' (column 32)'
   a bracket too few:
     write: ['"ListenDrops")', '"ListenDrops"']
-    told: 'slow-server.yaml:9: findings.queue-long.when: "(" has no closing ")" (column 51)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: "(" has no closing ")" (column 51)'
   a value that is no condition:
     write: ['q.recv_q > 10 && rate(q.netns, "ListenDrops") > 1.0', "q.recv_q"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: must be a boolean, but is an integer; use a comparison, such as x > 0 (column 1)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: must be a boolean, but is an integer; use a comparison, such as x > 0 (column 1)'
   a misspelt counter:
     write: ["ListenDrops", "ListenDrop"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: unknown kernel counter "ListenDrop"; did you mean "ListenDrops"? (column 33)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: unknown kernel counter "ListenDrop"; did you mean "ListenDrops"? (column 33)'
   a counter as nstat calls it:
     write: ["ListenDrops", "TcpExtListenDrops"]
-    told: 'slow-server.yaml:9: findings.queue-long.when: unknown kernel counter "TcpExtListenDrops"; did you mean "ListenDrops"? (column 33)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: unknown kernel counter "TcpExtListenDrops"; did you mean "ListenDrops"? (column 33)'
   a misspelt setting:
     write: ["q.recv_q > 10", 'q.recv_q > int(sysctl(q.netns, "net.core.somaxcon"))']
-    told: 'slow-server.yaml:9: findings.queue-long.when: unknown sysctl "net.core.somaxcon"; did you mean "net.core.somaxconn"? (column 33)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: unknown sysctl "net.core.somaxcon"; did you mean "net.core.somaxconn"? (column 33)'
   a setting without its beginning:
     write: ["q.recv_q > 10", 'q.recv_q > int(sysctl(q.netns, "somaxconn"))']
-    told: 'slow-server.yaml:9: findings.queue-long.when: unknown sysctl "somaxconn"; did you mean "net.core.somaxconn"? (column 33)'
+    message: 'slow-server.yaml:9: findings.queue-long.when: unknown sysctl "somaxconn"; did you mean "net.core.somaxconn"? (column 33)'
   a misspelt section of the inventory:
     write: ["q.recv_q > 10", "q.local in expect.ipvss"]
-    told: 'note: slow-server.yaml:9: findings.queue-long.when: there is no built-in expect.ipvss; did you mean "ipvs"? (column 19)'
+    message: 'note: slow-server.yaml:9: findings.queue-long.when: there is no built-in expect.ipvss; did you mean "ipvs"? (column 19)'
   # texts
   an open brace:
     write: ["{q.recv_q} clients", "{q.recv_q clients"]
-    told: 'slow-server.yaml:14: findings.queue-long.say: "{" has no closing "}"; write "{{" for a literal brace (column 14)'
+    message: 'slow-server.yaml:14: findings.queue-long.say: "{" has no closing "}"; write "{{" for a literal brace (column 14)'
   # offers
   a misspelt action:
     write: ["action: sysctl.set", "action: sysctl.sets"]
-    told: 'slow-server.yaml:17: findings.queue-long.offer.0: unknown action "sysctl.sets"; did you mean "sysctl.set"?'
+    message: 'slow-server.yaml:17: findings.queue-long.offer.0: unknown action "sysctl.sets"; did you mean "sysctl.set"?'
   a parameter that is missing:
     write: ["key: net.core.somaxconn, ", ""]
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with: sysctl.set needs the parameter "key"'
+    message: 'slow-server.yaml:18: findings.queue-long.offer.0.with: sysctl.set needs the parameter "key"'
   a number without quotes:
     write: ['"4096"', "4096"]
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: must be a string, not 4096: write "4096"'
+    message: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: must be a string, not 4096: write "4096"'
   a misspelt setting to set:
     write: ["key: net.core.somaxconn", "key: net.core.somaxcon"]
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.key: no setting "net.core.somaxcon"; did you mean "net.core.somaxconn"?'
+    message: 'slow-server.yaml:18: findings.queue-long.offer.0.with.key: no setting "net.core.somaxcon"; did you mean "net.core.somaxconn"?'
   a setting that netdiag never changes:
     write: ["key: net.core.somaxconn", "key: net.ipv4.tcp_fastopen_key"]
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.key: sysctl.set never changes net.ipv4.tcp_fastopen_key: set it manually (`by_hand` in a playbook)'
+    message: 'slow-server.yaml:18: findings.queue-long.offer.0.with.key: sysctl.set never changes net.ipv4.tcp_fastopen_key: set it manually (`by_hand` in a playbook)'
   a word for a number:
     write: ['"4096"', '"lots"']
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: net.core.somaxconn needs one number, not ''lots'''
+    message: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: net.core.somaxconn needs one number, not ''lots'''
   two numbers for one:
     write: ['"4096"', '"4096 8192"']
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: net.core.somaxconn needs one number, not ''4096 8192'''
+    message: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: net.core.somaxconn needs one number, not ''4096 8192'''
   a number that no kernel takes:
     write: ['"4096"', '"99999999999"']
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: net.core.somaxconn can be at most 2147483647: the kernel rejects larger values'
+    message: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: net.core.somaxconn can be at most 2147483647: the kernel rejects larger values'
   a number that is too low for any host:
     write: ['"4096"', '"64"']
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: netdiag never sets net.core.somaxconn below 128: a burst of more than 64 connections overflows a new listener''s queue'
+    message: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: netdiag never sets net.core.somaxconn below 128: a burst of more than 64 connections overflows a new listener''s queue'
   steps together before the first one:
     write: ["- action: sysctl.set", "- action: sysctl.set\n        together: true"]
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.together: applies only to a follow-up step: move it to the next step'
+    message: 'slow-server.yaml:18: findings.queue-long.offer.0.together: applies only to a follow-up step: move it to the next step'
   what to do on failure with one step:
     write: ["- action: sysctl.set", "- action: sysctl.set\n        on_failure: keep"]
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.on_failure: applies only if the next step shares this one''s approval: remove it'
+    message: 'slow-server.yaml:18: findings.queue-long.offer.0.on_failure: applies only if the next step shares this one''s approval: remove it'
   another word for what to do on failure:
     write: ["- action: sysctl.set", "- action: sysctl.set\n        on_failure: revert"]
-    told: 'slow-server.yaml:18: findings.0.offer.0.on_failure: must be undo or keep, not "revert"'
+    message: 'slow-server.yaml:18: findings.0.offer.0.on_failure: must be undo or keep, not "revert"'
   what to do on failure in a later step:
     write: ['value: "4096"}', "value: \"4096\"}\n        then: {action: service.reload, with: {unit: web}, together: true, on_failure: keep}"]
-    told: 'slow-server.yaml:19: findings.queue-long.offer.0.then.on_failure: applies to all steps of an approval: move it to the first step'
+    message: 'slow-server.yaml:19: findings.queue-long.offer.0.then.on_failure: applies to all steps of an approval: move it to the first step'
   # what could be meant
   an error, and what could be meant:
     write: ["{q.recv_q} clients wait\"\n    because: The", "q.recv_q clients wait\"\n    becuase: The"]
-    told: 'slow-server.yaml:15: unknown key "becuase" in findings.0; did you mean "cause"?'
+    message: 'slow-server.yaml:15: unknown key "becuase" in findings.0; did you mean "cause"?'
   an error in an expression, and what could be meant:
     write: ["severity: warning\n    scope: {port: q.port}\n    evidence:\n      waiting: q.recv_q\n    say: \"{q.process}: {q.recv_q}", "severity: warning\n    scope: {port: q.prot}\n    evidence:\n      waiting: q.recv_q\n    say: \"{q.process}: q.recv_q"]
-    told:
+    message:
       - 'slow-server.yaml:11: findings.queue-long.scope.port: Listener has no field "prot"; did you mean "port"? (column 2)'
       - 'note: slow-server.yaml:14: findings.queue-long.say: "q.recv_q" will be printed literally; to insert its value, write {q.recv_q}'
   a value without braces:
     write: ["{q.recv_q} clients wait", "q.recv_q clients wait"]
-    told: 'note: slow-server.yaml:14: findings.queue-long.say: "q.recv_q" will be printed literally; to insert its value, write {q.recv_q}'
+    message: 'note: slow-server.yaml:14: findings.queue-long.say: "q.recv_q" will be printed literally; to insert its value, write {q.recv_q}'
   braces of Jinja:
     write: ["{q.recv_q} clients wait", "{{q.recv_q}} clients wait"]
-    told: 'note: slow-server.yaml:14: findings.queue-long.say: "{{q.recv_q}}" will be printed literally; to insert its value, use single braces: {q.recv_q}'
+    message: 'note: slow-server.yaml:14: findings.queue-long.say: "{{q.recv_q}}" will be printed literally; to insert its value, use single braces: {q.recv_q}'
   a value as in a shell:
     write: ["{q.recv_q} clients wait", "${q.recv_q} clients wait"]
-    told: 'note: slow-server.yaml:14: findings.queue-long.say: the "$" will be printed literally; an expression needs only braces'
+    message: 'note: slow-server.yaml:14: findings.queue-long.say: the "$" will be printed literally; an expression needs only braces'
   a counter that no kernel had:
     write: ["ListenDrops", "ShopDrops"]
-    told: 'note: slow-server.yaml:9: findings.queue-long.when: Linux up to 6.18 has no counter "ShopDrops"; the check does not apply to hosts without it (column 33)'
+    message: 'note: slow-server.yaml:9: findings.queue-long.when: Linux up to 6.18 has no counter "ShopDrops"; the check does not apply to hosts without it (column 33)'
   a setting that is not read:
     write: ["q.recv_q > 10", 'q.recv_q > int(sysctl(q.netns, "net.ipv4.tcp_ecn"))']
-    told: 'note: slow-server.yaml:9: findings.queue-long.when: netdiag does not read net.ipv4.tcp_ecn, so this is unknown on every host; `netdiag playbooks facts net.` lists what it reads (column 33)'
+    message: 'note: slow-server.yaml:9: findings.queue-long.when: netdiag does not read net.ipv4.tcp_ecn, so this is unknown on every host; `netdiag playbooks facts net.` lists what it reads (column 33)'
 
 in cases:
   a misspelt key:
     write: ["about:", "abuot:"]
-    told: 'case.yaml:1: unknown key "abuot"; did you mean "about"?'
+    message: 'case.yaml:1: unknown key "abuot"; did you mean "about"?'
   facts beside their key:
     write: ["facts:", "fact:"]
-    told: 'case.yaml:2: unknown key "fact"; did you mean "facts"?'
+    message: 'case.yaml:2: unknown key "fact"; did you mean "facts"?'
   a misspelt probe:
     write: ["listen_queues:", "listen_queue:"]
-    told: 'case.yaml:3: facts.listen_queue: slow-server does not use the probe "listen_queue"; did you mean "listen_queues"?'
+    message: 'case.yaml:3: facts.listen_queue: slow-server does not use the probe "listen_queue"; did you mean "listen_queues"?'
   a probe that the playbook does not use:
     write: ["sysctl_net: {}", "links: {}"]
-    told: 'case.yaml:5: facts.links: slow-server does not use the probe "links"; add it to the playbook''s probes, or remove it here'
+    message: 'case.yaml:5: facts.links: slow-server does not use the probe "links"; add it to the playbook''s probes, or remove it here'
   a misspelt field:
     write: ["recv_q: 40", "recvq: 40"]
-    told: 'case.yaml:3: facts.listen_queues.listeners.0.recvq: no field "recvq"; did you mean "recv_q"?'
+    message: 'case.yaml:3: facts.listen_queues.listeners.0.recvq: no field "recvq"; did you mean "recv_q"?'
   a field with a wrong type:
     write: ["recv_q: 40", "recv_q: many"]
-    told: 'case.yaml:3: facts.listen_queues.listeners.0.recv_q: must be an integer, not "many"'
+    message: 'case.yaml:3: facts.listen_queues.listeners.0.recv_q: must be an integer, not "many"'
   one row in place of a list:
     write: ['[{netns: "1", port: 80, recv_q: 40, process: shop}]', '{netns: "1", port: 80}']
-    told: 'case.yaml:3: facts.listen_queues.listeners: must be a list: put it in [ ], or start each item with "- "'
+    message: 'case.yaml:3: facts.listen_queues.listeners: must be a list: put it in [ ], or start each item with "- "'
   a misspelt finding:
     write: ["queue-long", "queue-lng"]
-    told: 'case.yaml:9: expect.findings.0.id: slow-server has no finding "queue-lng"; did you mean "queue-long"?'
+    message: 'case.yaml:9: expect.findings.0.id: slow-server has no finding "queue-lng"; did you mean "queue-long"?'
   a misspelt key of evidence:
     write: ["{waiting: 40}", "{wating: 40}"]
-    told: 'case.yaml:11: expect.findings.0.evidence.wating: queue-long has no evidence "wating"; did you mean "waiting"?'
+    message: 'case.yaml:11: expect.findings.0.evidence.wating: queue-long has no evidence "wating"; did you mean "waiting"?'
   a key of the scope that there is not:
     write: ["{port: 80}", "{prot: 80}"]
-    told: 'case.yaml:10: expect.findings.0.scope.prot: queue-long has no scope "prot"; did you mean "port"?'
+    message: 'case.yaml:10: expect.findings.0.scope.prot: queue-long has no scope "prot"; did you mean "port"?'
   a misspelt status:
     write: ["status: warning", "status: warnning"]
-    told: 'case.yaml:7: expect.status: must be critical, warning, ok or unknown, not "warnning"'
+    message: 'case.yaml:7: expect.status: must be critical, warning, ok or unknown, not "warnning"'
   a severity in place of the status:
     write: ["status: warning", "severity: warning"]
-    told: 'case.yaml:7: unknown key "severity" in expect; did you mean "status"?'
+    message: 'case.yaml:7: unknown key "severity" in expect; did you mean "status"?'
   a misspelt action:
     write: ["action: sysctl.set", "action: sysctl.sett"]
-    told: 'case.yaml:13: expect.findings.0.offers.0.action: queue-long never offers "sysctl.sett"; did you mean "sysctl.set"?'
+    message: 'case.yaml:13: expect.findings.0.offers.0.action: queue-long never offers "sysctl.sett"; did you mean "sysctl.set"?'
   an undecided finding that there is not:
     write: ["status: warning", "status: warning\n  undecided: [queue-full]"]
-    told: 'case.yaml:8: expect.undecided.0: slow-server has no finding "queue-full"; did you mean "queue-long"?'
+    message: 'case.yaml:8: expect.undecided.0: slow-server has no finding "queue-full"; did you mean "queue-long"?'
   a parameter that there is not:
     write: ["expect:", "params: {port: 80}\nexpect:"]
-    told: 'case.yaml:6: params.port: slow-server has no parameter "port"'
+    message: 'case.yaml:6: params.port: slow-server has no parameter "port"'
   a recording that there is not:
     write: ["expect:", "recording: shop.yaml\nexpect:"]
-    told: 'case.yaml:6: recording: there is no recording shop.yaml next to this file'
+    message: 'case.yaml:6: recording: there is no recording shop.yaml next to this file'
   another result:
     write: ["{waiting: 40}", "{waiting: 41}"]
-    told: 'queue-long: evidence.waiting is 40, not 41'
+    message: 'queue-long: evidence.waiting is 40, not 41'

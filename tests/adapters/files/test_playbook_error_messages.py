@@ -53,7 +53,10 @@ def test_mistake_is_reported_with_location_cause_and_advice(tmp_path: Path, part
     problems = list(list_problems(tmp_path, MISTAKES[base].replace(old, new, 1)))
     assert problems, "updating the snapshot must not accept a mistake that is no longer reported"
     snapshots.check_entry(
-        MISTAKES_FILE, [part, mistake, "told"], row.get("told", ""), problems[0] if len(problems) == 1 else problems
+        MISTAKES_FILE,
+        [part, mistake, "message"],
+        row.get("message", ""),
+        problems[0] if len(problems) == 1 else problems,
     )
 
 

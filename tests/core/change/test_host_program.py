@@ -335,9 +335,9 @@ def test_hanging_step_is_killed_and_rolled_back(host: FileHost) -> None:
 
 
 def test_steps_get_the_usual_umask_and_default_signals(host: FileHost) -> None:
-    print_environment = ("sh", "-c", f"{{ umask; grep SigIgn /proc/self/status; }} >{host.root}/told")
+    print_environment = ("sh", "-c", f"{{ umask; grep SigIgn /proc/self/status; }} >{host.root}/environment")
     assert isinstance(host.apply(host.change(host.plan(steps=(host.write("new"), print_environment)))), Applied)
-    mask, ignored = (host.root / "told").read_text().splitlines()
+    mask, ignored = (host.root / "environment").read_text().splitlines()
     assert int(mask, 8) == 0o022
     assert int(ignored.split()[1], 16) & sum(1 << (n - 1) for n in (1, 2, 15)) == 0
 
