@@ -44,6 +44,7 @@ nav:
       - concepts.md
       - install.md
       - setup.md
+      - first-connection.md
   - Use it:
       - on-call.md
       - diagnose.md
