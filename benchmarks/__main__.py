@@ -175,11 +175,12 @@ def _results_document(
 
 
 def _update_page(path: Path, outcome: Outcome, caption: str) -> None:
-    if not outcome.result.tables:
+    tables = [table for table in outcome.result.tables if not table.compares_releases]
+    if not tables:
         print(f"{path}: the tables of {outcome.name} were not updated", file=sys.stderr)
         return
     try:
-        path.write_text(replace_tables(path.read_text(encoding="utf-8"), outcome.name, outcome.result.tables, caption))
+        path.write_text(replace_tables(path.read_text(encoding="utf-8"), outcome.name, tables, caption))
     except ValueError as error:
         print(f"{path}: {error}", file=sys.stderr)
 

@@ -22,6 +22,8 @@ class Table:
     head: tuple[str, ...]
     rows: tuple[tuple[str, ...], ...]
     note: str = ""
+    compares_releases: bool = False
+    """The manual describes only this version, so such a table is printed, but not written to a page."""
 
 
 @dataclass(frozen=True, slots=True)

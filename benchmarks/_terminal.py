@@ -12,15 +12,20 @@ from benchmarks._busy_host import bring_up_loopback
 from benchmarks._sshd import PORT, SshdFleet, hide_startup_files, host_address
 
 
-def time_run(directory: Path, window: float, *, bare: bool) -> dict[str, float]:
-    """Seconds from starting the command until it prints the report and until it exits, and its CPU time."""
+def time_run(directory: Path, window: float, checkout: str | None) -> dict[str, float]:
+    """Seconds from starting the command until it prints the report and until it exits, and its CPU time.
+
+    The command is netdiag from that source tree, or else the baseline.
+    """
     # An installed package has its bytecode, whatever the environment of this checkout says.
     environment = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
     environment.setdefault("PYTHONPYCACHEPREFIX", str(directory / "bytecode"))
-    command = [sys.executable, "-m", "bot", "diagnose", "web-1"]
-    command += [f"--window={window}", "--state=state", "-i", "hosts.yaml"]
-    if bare:
+    if checkout is None:
         command = [sys.executable, "-m", "benchmarks._bare_run", host_address(0), str(PORT), str(window)]
+    else:
+        environment["PYTHONPATH"] = checkout
+        command = [sys.executable, "-m", "bot", "diagnose", "web-1"]
+        command += [f"--window={window}", f"--state=state-{Path(checkout).name}", "-i", "hosts.yaml"]
     usage_before = resource.getrusage(resource.RUSAGE_CHILDREN)
     started = time.monotonic()
     with subprocess.Popen(command, cwd=directory, env=environment, stdout=subprocess.PIPE, text=True) as process:

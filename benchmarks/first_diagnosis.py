@@ -95,8 +95,15 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
             scenario: asyncio.run(_measure(scenario, checkouts, effort.rounds(scenario.rounds), on_progress))
             for scenario in SCENARIOS
         }
-    headers = ("Target", f"{PREVIOUS_RELEASE} (s)", "Verdict (s)", "Report (s)", f"Report / {PREVIOUS_RELEASE}")
-    rows = tuple(_format_row(scenario, runs[scenario]) for scenario in SCENARIOS)
+    tables = (
+        Table("", ("Target", "Verdict (s)", "Report (s)"), tuple(_format_row(*each) for each in runs.items())),
+        Table(
+            "Beside the previous release",
+            ("Target", f"{PREVIOUS_RELEASE} (s)", f"Report / {PREVIOUS_RELEASE}"),
+            tuple(_format_comparison(*each) for each in runs.items()),
+            compares_releases=True,
+        ),
+    )
     failures = tuple(
         f"{scenario.name}: a report of {version} lacks {scenario.expected_text!r}"
         for scenario in SCENARIOS
@@ -108,7 +115,7 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
         scenario.name: {version: list(map(asdict, diagnoses)) for version, diagnoses in runs[scenario].items()}
         for scenario in SCENARIOS
     }
-    return Result((Table("", headers, rows),), samples, failures)
+    return Result(tables, samples, failures)
 
 
 async def _measure(
@@ -128,19 +135,20 @@ async def _measure(
 
 
 def _format_row(scenario: Scenario, runs: Runs) -> tuple[str, ...]:
+    valid_runs = [run for run in runs[THIS_VERSION] if scenario.expected_text in run.text]
+    if not valid_runs:
+        return (scenario.name, "-", "-")
+    verdict_seconds = [run.verdict_seconds for run in valid_runs]
+    return (scenario.name, format_spread(verdict_seconds), format_spread([run.seconds for run in valid_runs]))
+
+
+def _format_comparison(scenario: Scenario, runs: Runs) -> tuple[str, ...]:
     pairs = [
-        (previous, current)
+        (previous.seconds, current.seconds)
         for previous, current in zip(runs[PREVIOUS_RELEASE], runs[THIS_VERSION], strict=True)
         if scenario.expected_text in previous.text and scenario.expected_text in current.text
     ]
     if not pairs:
-        return (scenario.name, "-", "-", "-", "-")
-    previous_seconds = [previous.seconds for previous, _ in pairs]
-    seconds = [current.seconds for _, current in pairs]
-    return (
-        scenario.name,
-        format_spread(previous_seconds),
-        format_spread([current.verdict_seconds for _, current in pairs]),
-        format_spread(seconds),
-        format_spread(pair_ratios(seconds, previous_seconds), 2),
-    )
+        return (scenario.name, "-", "-")
+    previous_seconds, seconds = zip(*pairs, strict=True)
+    return (scenario.name, format_spread(previous_seconds), format_spread(pair_ratios(seconds, previous_seconds), 2))

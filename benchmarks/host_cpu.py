@@ -115,10 +115,15 @@ def _compare_with_peers(rounds: int, on_progress: ProgressPrinter) -> Result:
         ratio = format_spread(pair_ratios(current_ms, previous_ms), 2)
         rows.append((work, format_spread(previous_ms, 0), format_spread(current_ms, 0), ratio))
     headers = ("Work", f"{PREVIOUS_RELEASE} (ms)", f"{THIS_VERSION} (ms)", "Ratio")
-    note = f"{EXPORTER} takes {format_spread(cpu_ms[EXPORTER, ''], 0)} ms." if has_exporter else ""
-    table = Table("The previous release and node_exporter on the typical host", headers, tuple(rows), note)
+    current_rows = tuple(
+        (work, format_spread(values, 0)) for (work, version), values in cpu_ms.items() if version != PREVIOUS_RELEASE
+    )
+    tables = (
+        Table("Beside node_exporter on the typical host", ("Work", "CPU (ms)"), current_rows),
+        Table("Beside the previous release", headers, tuple(rows), compares_releases=True),
+    )
     skipped = () if has_exporter else (f"node_exporter: install {_node_exporter.PROGRAM}",)
-    return Result((table,), {"peers": {" ".join(key).strip(): values for key, values in cpu_ms.items()}}, skipped)
+    return Result(tables, {"peers": {" ".join(key).strip(): values for key, values in cpu_ms.items()}}, skipped)
 
 
 def _measure_in_turn(

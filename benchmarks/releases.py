@@ -51,7 +51,7 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     )
     host_count = next(iter(sweeps.values()))["hosts"]
     headers = ("Version", *(f"Visit, {name} (ms)" for name in visits), f"{host_count:,} hosts (s)", "Peak memory (MB)")
-    return Result((Table("", headers, rows),), {"visits": visits, "sweeps": sweeps})
+    return Result((Table("", headers, rows, compares_releases=True),), {"visits": visits, "sweeps": sweeps})
 
 
 def _measure_visits(size: HostSize, programs: Mapping[str, str], rounds: int) -> dict[str, list[float]]:

@@ -110,6 +110,17 @@ def test_tables_are_inserted_between_the_page_markers(fake_benchmarks, tmp_path:
     assert entry.main(["fine", "--update", str(page)]) == 0, "the marks are still there"
 
 
+def test_comparison_of_releases_is_printed_but_stays_out_of_the_page(fake_benchmarks, capsys, tmp_path: Path) -> None:
+    comparison = Table("Beside the previous release", ("Work", "Ratio"), (("visit", "0.5"),), compares_releases=True)
+    fake_benchmarks["fine"].measure = lambda effort, on_progress: Result((TABLE, comparison))
+    page = tmp_path / "page.md"
+    page.write_text("<!-- figures: fine -->\n<!-- /figures -->\n")
+    assert entry.main(["fine", "--update", str(page)]) == 0
+    assert comparison.title in capsys.readouterr().out
+    assert "9.5 (9.0-9.9)" in page.read_text()
+    assert comparison.title not in page.read_text()
+
+
 def test_page_without_markers_is_an_error() -> None:
     with pytest.raises(ValueError, match="are missing; add them"):
         replace_tables("text", "story", (TABLE,), "")
@@ -117,7 +128,7 @@ def test_page_without_markers_is_an_error() -> None:
 
 def test_docs_page_has_markers_for_each_benchmark() -> None:
     page = (Path(__file__).parents[2] / "docs" / "benchmarks.md").read_text()
-    for name in list_benchmarks():
+    for name in set(list_benchmarks()) - {"releases"}:
         replace_tables(page, name, (TABLE,), "")
 
 
