@@ -43,10 +43,10 @@ from bot.engine.diagnosis.observe import Observer
 from bot.engine.faults.history import FaultHistory
 from bot.engine.faults.silences import SilenceService
 from bot.engine.kubernetes import Kubernetes
+from bot.engine.lazy_path import LazyPathService
 from bot.engine.metrics.counting_shell import CountingShell
 from bot.engine.metrics.port import Meter, NoMeter
 from bot.engine.operations import OperationsService
-from bot.engine.path.service import PathService
 from bot.engine.ports.chat import ChartRenderer, Notifier
 from bot.engine.ports.readers import NO_WORKERS, WorkerPool
 from bot.engine.ports.store import StoreUnavailable
@@ -322,7 +322,7 @@ async def open_app(
         observer=observer,
         kubernetes=clusters,
         history=store.history,
-        paths=PathService(base_inventory, playbooks, observer, clock, settings.concurrency),
+        paths=LazyPathService(base_inventory, playbooks, observer, clock, settings.concurrency),
     )
     sweep_config = FileSweepConfig(settings.own_files, inventory, playbooks, policy.policy)
     fault_history = FaultHistory(store.history, clock, sweep_config)

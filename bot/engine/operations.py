@@ -17,6 +17,7 @@ from bot.core.change.kill_switch import HaltStatus, KillSwitchDecision
 from bot.core.change.policy import find_person
 from bot.core.errors import ConfigError, RequestError
 from bot.core.faults.silence import Silence, omit_silenced_subjects
+from bot.core.hosts.address import index_addresses
 from bot.core.hosts.host import Host, Inventory, Transport
 from bot.core.hosts.selector import select_hosts
 from bot.core.path.answer import PathReport
@@ -45,6 +46,7 @@ from bot.core.url_credentials import hide_credentials
 from bot.core.visit.packed_snapshot import pack_snapshot
 from bot.core.visit.quotes import QuotedLine
 from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.engine.address_cache import AddressCache
 from bot.engine.change import kill_switch as halt
 from bot.engine.change.offers import list_planning_probes, propose_offers
 from bot.engine.change.path_fixes import add_flow_proposals, add_proposals
@@ -53,6 +55,7 @@ from bot.engine.change.service import ChangeService
 from bot.engine.compute import MAX_INLINE_ROWS, compute, is_large_visit
 from bot.engine.diagnosis.compare import add_stored_events
 from bot.engine.diagnosis.early_verdict import EarlyVerdict
+from bot.engine.diagnosis.expected_paths import ExpectedPaths
 from bot.engine.diagnosis.longer_visit import WINDOW_FACTOR
 from bot.engine.diagnosis.observe import HostReader, Observer, visit_hosts
 from bot.engine.diagnosis.pods import PODS_PROBES, build_pods_table
@@ -69,17 +72,15 @@ from bot.engine.diagnosis.run import (
 )
 from bot.engine.diagnosis.watch import watch_hosts
 from bot.engine.faults.history import FaultHistory, checked_scope, exclude_expected_findings
+from bot.engine.lazy_path import LazyPathService
 from bot.engine.leads.finder import KnownLeads, LeadFinder, collect_known_leads
-from bot.engine.path.addresses import AddressCache
-from bot.engine.path.expected import ExpectedPaths
-from bot.engine.path.service import PathService
 from bot.engine.pinned import pin_files
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import HoldReason
 from bot.engine.ports.store import StorePort, StoreUnavailable
 from bot.engine.read_log import try_append
 from bot.engine.show import private
-from bot.engine.show.read import MAX_COMPARED_ENDS, Peers, TopicReader, choose_namespace, count_host, index_addresses
+from bot.engine.show.read import MAX_COMPARED_ENDS, Peers, TopicReader, choose_namespace, count_host
 from bot.engine.show.topics import require_topic
 from bot.engine.status import read_still_open
 from bot.engine.trends.config_history import ConfigHistory, RecentChanges
@@ -389,11 +390,11 @@ class OperationsService:
             raise RequestError("only users in policy.yaml may capture headers, because they reveal who talks to whom")
 
     @property
-    def _path_service(self) -> PathService:
+    def _path_service(self) -> LazyPathService:
         changes = None
         if self.fault_history:
             changes = RecentChanges(ConfigHistory(self.observer, self.fault_history.history, self.store))
-        return PathService(
+        return LazyPathService(
             self.inventory, self.playbooks, self.observer, self.clock, self.concurrency, self.addresses, changes
         )
 

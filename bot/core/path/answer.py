@@ -11,6 +11,9 @@ from bot.core.report.leads import Lead
 from bot.core.report.order import omit_proposed_steps
 from bot.core.report.report import Finding, ManualStep, Proposal, Role
 
+HOST_NAMESPACE = "host"
+"""The `namespace` of a hop that is not in a pod or container."""
+
 
 class PathStatus(StrEnum):
     """Whether connections get through."""

@@ -20,6 +20,12 @@ CAPTURE = "capture"
 _HOST_NAME = re.compile(r"[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?")
 
 
+class UnknownNamespace(RequestError):
+    """A host has no such pod, container or service. The message names the ones it has."""
+
+    message_without_host_text = "the host has no such pod, container or service"
+
+
 class Protocol(StrEnum):
     """The transport protocol."""
 

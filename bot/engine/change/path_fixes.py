@@ -24,7 +24,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.propose import ProposalRequest, propose_change, refused_proposal
 from bot.engine.compute import compute, is_large_visit
-from bot.engine.path.follow import FollowedFlows
+from bot.engine.diagnosis.follow import FollowedFlows
 from bot.engine.ports import value_kinds
 from bot.engine.ports.store import StoreUnavailable
 from bot.probes.netns import NetnsFacts

@@ -20,11 +20,11 @@ from bot.core.report.report import HostReport
 from bot.core.report.request import RunRequest
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.compare import ComparingReader
+from bot.engine.diagnosis.expected_paths import ExpectedPaths
 from bot.engine.diagnosis.observe import SLOW_VISIT_SECONDS, Observer, diagnose_host
 from bot.engine.diagnosis.run import PlannedRun
 from bot.engine.diagnosis.totals_loader import TotalsLoader
-from bot.engine.path.expected import ExpectedPaths
-from bot.engine.path.service import PathService
+from bot.engine.lazy_path import LazyPathService
 from bot.engine.pinned import pin_files
 from bot.engine.ports.store import FleetHistory, StorePort
 from bot.engine.slots import Slots
@@ -129,7 +129,7 @@ class BatchReader:
             cached_run, cached_hosts, reader = self._cached_reader
             if cached_run == run and cached_hosts is inventory.hosts:
                 return reader
-        service = PathService(inventory, self.playbooks, self.observer, self.observer.clock, self.concurrency)
+        service = LazyPathService(inventory, self.playbooks, self.observer, self.observer.clock, self.concurrency)
         request = RunRequest(Actor("schedule", ""), "")
         plan = PlannedRun(run, request, (), tuple(playbooks), self.observer.clock.now())
         reader = ExpectedPaths.of(service, self.store, self.history, plan)

@@ -3,13 +3,13 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
+from bot.core.hosts.address import index_addresses
 from bot.core.hosts.destination import find_destinations
 from bot.core.hosts.host import Host
 from bot.core.report.leads import Lead, LeadKind, Relevance, build_lead
 from bot.core.report.show_request import ShowRequest
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.leads.services import find_log_leads, list_logged_errors, rate_error
-from bot.engine.show.read import index_addresses
 from bot.probes._shared.logs.errors import LoggedError
 
 _CLOSED_BY_SERVER = re.compile(r"prematurely closed|Connection reset|ECONNRESET|Broken pipe")

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping
 
-from bot.core.path.answer import PathHop
+from bot.core.path.answer import HOST_NAMESPACE, PathHop
 from bot.core.report.leads import Area, Lead, LeadKind, Relevance, build_lead
 from bot.core.report.report import Finding
 from bot.core.report.show_request import ShowRequest
@@ -11,7 +11,6 @@ from bot.core.sysctl_key import find_interface
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.sysctl_settings import SysctlSetting, list_settings
-from bot.engine.path.owners import HOST_NAMESPACE
 from bot.probes._listings import sysctls
 
 _ROUTINE = frozenset({

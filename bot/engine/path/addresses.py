@@ -3,12 +3,12 @@
 import ipaddress
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
 
 from bot.core.hosts.address import is_address
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import VisitResult
+from bot.engine.address_cache import AddressCache
 from bot.engine.diagnosis.observe import Observer, visit_hosts
 from bot.engine.path.owners import AddressOwners, NamespaceRef
 from bot.engine.ports.clock import Clock
@@ -17,25 +17,10 @@ from bot.probes.host_addresses import HostAddressesFacts
 from bot.probes.netns import NetnsFacts
 from bot.probes.netns.names import match_namespaces
 
-CACHE_TTL = timedelta(minutes=10)
-"""How long answers are cached. A cached owner is verified again, unless its MAC address still matches."""
 MAX_QUERIED_HOSTS = 256
 """Hosts that are asked for one question beyond the likely ones."""
 BATCH_SIZES = (16, MAX_QUERIED_HOSTS)
 """The next hop is usually among the nearest addresses, so a small batch comes first."""
-
-
-@dataclass(slots=True)
-class AddressCache:
-    """Cached addresses of hosts, shared between questions."""
-
-    entries: dict[str, tuple[datetime, HostAddressesFacts]] = field(default_factory=dict)
-
-    def find_recent(self, now: datetime) -> Mapping[str, HostAddressesFacts]:
-        self.entries = {
-            host: (cached_at, facts) for host, (cached_at, facts) in self.entries.items() if now - cached_at < CACHE_TTL
-        }
-        return {host: facts for host, (_, facts) in self.entries.items()}
 
 
 @dataclass(slots=True)

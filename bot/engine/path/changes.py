@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.core.flow.kinds import DefectKind
+from bot.core.path.answer import HOST_NAMESPACE
 from bot.core.path.ranking import find_cause, get_traits, is_certain
 from bot.core.report.report import EvidenceUnit, Finding, Offer
 from bot.core.report.traits import Layer, Rank
@@ -26,7 +27,7 @@ from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.defects import attach_defects
 from bot.engine.path.hops import Attempts, InspectedHop, read_outcome
 from bot.engine.path.inspector import HopInspector
-from bot.engine.path.owners import HOST_NAMESPACE, NamespaceRef
+from bot.engine.path.owners import NamespaceRef
 from bot.engine.path.symptoms import dismiss_symptoms
 from bot.engine.trends.config_history import RecentChanges
 from bot.probes.flow_route import Defect, FlowRouteFacts

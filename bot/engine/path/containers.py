@@ -3,8 +3,9 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from bot.core.flow.kinds import DefectKind
+from bot.core.path.answer import HOST_NAMESPACE
 from bot.core.path.flow import Flow
-from bot.engine.path.owners import HOST_NAMESPACE, AddressOwners, NamespaceRef
+from bot.engine.path.owners import AddressOwners, NamespaceRef
 from bot.probes._shared.cgroup import SHORT_ID_LENGTH
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Network, OfEngine, PublishedPort
 from bot.probes.container_engine.records import make_label

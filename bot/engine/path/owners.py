@@ -3,9 +3,8 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from bot.core.path.answer import HOST_NAMESPACE
 from bot.probes.host_addresses import HostAddressesFacts
-
-HOST_NAMESPACE = "host"
 
 
 @dataclass(frozen=True, slots=True)

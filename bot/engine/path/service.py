@@ -10,7 +10,7 @@ from bot.core.hosts.host import Host, Inventory
 from bot.core.live_mapping import pin
 from bot.core.path.answer import PathReport, PathStatus
 from bot.core.path.flow import Flow
-from bot.core.path.question import MAX_ATTEMPTS, ObservedFlow, PathQuestion, reachable_address
+from bot.core.path.question import MAX_ATTEMPTS, ObservedFlow, PathQuestion, UnknownNamespace, reachable_address
 from bot.core.path.ranking import find_cause, get_traits
 from bot.core.path.verdict import Verdict, evaluate_lookup, evaluate_path
 from bot.core.people import Actor
@@ -21,15 +21,15 @@ from bot.core.report.traits import Rank
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.probe import Unknown
+from bot.engine.address_cache import AddressCache
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import new_run_id
 from bot.engine.leads.causes import find_explanation
-from bot.engine.leads.connection import find_dns_leads, find_nat_leads, find_route_leads
-from bot.engine.leads.other_routes import find_other_route_leads
-from bot.engine.path.addresses import AddressCache, OwnerSearch
+from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.capture import capture_path
 from bot.engine.path.changes import compare_with_history
 from bot.engine.path.compare import MAX_ORIGINS, list_observations
+from bot.engine.path.connection_leads import find_dns_leads, find_nat_leads, find_route_leads
 from bot.engine.path.containers import NO_ENGINE, find_namespace, match_containers
 from bot.engine.path.dns_lookup import Lookup, LookupTracer, check_dns_server
 from bot.engine.path.explain import investigate
@@ -41,6 +41,7 @@ from bot.engine.path.next_steps import add_next_steps
 from bot.engine.path.owners import NamespaceRef
 from bot.engine.path.prefetch import connect_and_prefetch
 from bot.engine.path.response import check_response, prepare_observer
+from bot.engine.path.route_leads import find_other_route_leads
 from bot.engine.path.side_paths import find_inbound_path
 from bot.engine.ports.clock import Clock
 from bot.engine.trends.config_history import RecentChanges
@@ -346,12 +347,6 @@ async def _observe_attempts(
         attempts = FlowAttemptsFacts(attempts=[attempt], largest=0, large="")
     connections_left = count if observed.kind == "unanswered" else 0
     return attempts.model_copy(update={"compared": Comparison(observed=observed.kind)}), connections_left
-
-
-class UnknownNamespace(RequestError):
-    """A host has no such pod, container or service. The message names the ones it has."""
-
-    message_without_host_text = "the host has no such pod, container or service"
 
 
 def _find_named_namespace(host: str, name: str, search: OwnerSearch) -> NamespaceRef:

@@ -1,13 +1,12 @@
 """Reads one topic from a host."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
 from bot.core.errors import RequestError
 from bot.core.gate.requests import REINSTALL_ADVICE
 from bot.core.hosts.cluster import OBJECT_NAME
-from bot.core.hosts.endpoint import parse_address
 from bot.core.hosts.host import Host, HostFailure, Transport
 from bot.core.report.counts import COLUMNS, MAX_LISTED_ROWS, HostCounts
 from bot.core.show.connections import ONE_SIDED, OtherHost
@@ -133,15 +132,6 @@ class Peers:
     are_shown: bool = True
     others: Sequence[tuple[Host, VisitResult]] = ()
     """The other hosts of a request for a few."""
-
-
-def index_addresses(hosts: Iterable[Host]) -> dict[str, str]:
-    """The inventory's names by address. An address that several hosts share, such as that of a NAT, names none."""
-    names_by_address: dict[str, list[str]] = {}
-    for host in hosts:
-        if (address := parse_address(host.address)) and not address.is_loopback and host.name != host.address:
-            names_by_address.setdefault(str(address), []).append(host.name)
-    return {address: names[0] for address, names in names_by_address.items() if len(names) == 1}
 
 
 def _list_other_hosts(topic: Topic, peers: Peers) -> Iterator[OtherHost]:

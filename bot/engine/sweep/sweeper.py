@@ -27,11 +27,11 @@ from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.change.offers import list_planning_probes
 from bot.engine.change.service import ChangeService
 from bot.engine.compute import compute, is_large_visit
+from bot.engine.diagnosis.expected_paths import ExpectedPaths
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import PlannedRun, plan_run, read_hosts, record_run
 from bot.engine.faults.history import FaultHistory
-from bot.engine.path.expected import ExpectedPaths
-from bot.engine.path.service import PathService
+from bot.engine.lazy_path import LazyPathService
 from bot.engine.pinned import pin_files
 from bot.engine.ports.chat import ChartRenderer, MessageLocation, Notifier, Picture
 from bot.engine.ports.clock import Clock
@@ -141,7 +141,7 @@ class Sweeper:
         snapshots: dict[str, Snapshot] = {}
         planning_probes = list_planning_probes(self.change_service)
         config_history = ConfigHistory(self.observer, self.fault_history.history, self.store)
-        service = PathService(
+        service = LazyPathService(
             self.inventory,
             self.playbooks,
             self.observer,

@@ -30,8 +30,8 @@ from bot.core.path.answer import PathReport
 from bot.core.path.question import parse_question
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
+from bot.engine.address_cache import AddressCache
 from bot.engine.diagnosis.observe import Observer
-from bot.engine.path.addresses import AddressCache
 from bot.engine.path.service import PathService
 from bot.engine.ports.hosts import ProgramOutput
 from tests.fakes.gate import GateHost

@@ -5,8 +5,9 @@ from dataclasses import dataclass, field
 
 from bot.core.hosts.host import Host
 from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.engine.address_cache import AddressCache
 from bot.engine.diagnosis.observe import Observer
-from bot.engine.path.addresses import MAX_QUERIED_HOSTS, AddressCache, OwnerSearch
+from bot.engine.path.addresses import MAX_QUERIED_HOSTS, OwnerSearch
 from bot.engine.path.owners import NamespaceRef
 from bot.probes.host_addresses import AddressedNamespace, HostAddressesFacts
 from tests.fakes.clock import FakeClock

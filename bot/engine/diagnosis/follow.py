@@ -18,11 +18,11 @@ from bot.core.path.observed import (
     question_for_finding,
     question_for_routing,
 )
-from bot.core.path.question import PathQuestion
+from bot.core.path.question import PathQuestion, UnknownNamespace
 from bot.core.people import Actor
 from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, Severity, Status
 from bot.engine.diagnosis.run import record_path
-from bot.engine.path.service import PathService, UnknownNamespace
+from bot.engine.lazy_path import LazyPathService
 from bot.engine.ports.store import StorePort
 
 MAX_FLOWS_PER_HOST = 3
@@ -40,7 +40,7 @@ FollowedFlows = dict[str, Trace | None]
 class FlowFollower:
     """Follows failing flows for one run. A sweep leaves out those that are only suspected."""
 
-    service: PathService
+    service: LazyPathService
     store: StorePort
     actor: Actor
     traces_by_finding: FollowedFlows = field(default_factory=dict)

@@ -23,10 +23,10 @@ from bot.core.trends.baseline import compute_baseline
 from bot.core.trends.forecast import HISTORY_WINDOW
 from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, VisitResult
+from bot.engine.diagnosis.follow import FlowFollower, FollowedFlows
+from bot.engine.diagnosis.observe import QUICK_WINDOW_SECONDS
 from bot.engine.diagnosis.run import PlannedRun, record_path
-from bot.engine.path.follow import FlowFollower, FollowedFlows
-from bot.engine.path.inspector import SHORT_WINDOW_SECONDS
-from bot.engine.path.service import PathService
+from bot.engine.lazy_path import LazyPathService
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
 from bot.probes.expected_paths import PROBE, ExpectedPath, ExpectedPathsFacts, with_destinations
@@ -45,7 +45,7 @@ MIN_SLOW_MS = 50.0
 class ExpectedPaths:
     """Makes the visits of one run, and tries the expected paths of its hosts."""
 
-    service: PathService
+    service: LazyPathService
     store: StorePort
     history: FleetHistory | None
     actor: Actor
@@ -59,7 +59,9 @@ class ExpectedPaths:
     traces: FollowedFlows = field(default_factory=dict)
 
     @staticmethod
-    def of(service: PathService, store: StorePort, history: FleetHistory | None, plan: PlannedRun) -> "ExpectedPaths":
+    def of(
+        service: LazyPathService, store: StorePort, history: FleetHistory | None, plan: PlannedRun
+    ) -> "ExpectedPaths":
         is_enabled = any(playbook.name == PLAYBOOK for playbook in plan.playbooks)
         questions = read_expected_paths(service.inventory) if is_enabled else {}
         return ExpectedPaths(
@@ -95,7 +97,7 @@ class ExpectedPaths:
             return (ExpectedPathsFacts(paths=[]),)
         probe = with_destinations(PROBE, destinations)
         async with self.test_slots:
-            observer = replace(self.service.observer, window=SHORT_WINDOW_SECONDS, probes={PROBE.name: probe})
+            observer = replace(self.service.observer, window=QUICK_WINDOW_SECONDS, probes={PROBE.name: probe})
             visit = await observer.visit(host, [PROBE.name])
         facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(PROBE.name)
         results = {path.to: path for path in facts.paths} if isinstance(facts, ExpectedPathsFacts) else {}
