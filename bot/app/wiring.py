@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from importlib.util import find_spec
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import structlog
 
@@ -37,7 +37,6 @@ from bot.core.people import Actor
 from bot.core.timeline.period import parse_since
 from bot.core.trends.config_changes import ConfigDiff
 from bot.core.visit.probe import Probe
-from bot.engine.assistant.service import AssistantService
 from bot.engine.change.service import ChangeService
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.faults.history import FaultHistory
@@ -51,11 +50,13 @@ from bot.engine.ports.chat import ChartRenderer, Notifier
 from bot.engine.ports.readers import NO_WORKERS, WorkerPool
 from bot.engine.ports.store import StoreUnavailable
 from bot.engine.retry import RetryUntilAvailable
-from bot.engine.sweep.claimed_run import SweepContext
-from bot.engine.sweep.sweeper import Sweeper
 from bot.engine.timeline import TimelineReader
 from bot.engine.trends.config_history import ConfigHistory
 from bot.settings import Settings
+
+if TYPE_CHECKING:
+    from bot.engine.assistant.service import AssistantService
+    from bot.engine.sweep.claimed_run import SweepContext
 
 QUEUE_LIBRARY = "procrastinate"
 """The optional library that workers need."""
@@ -91,8 +92,11 @@ class App:
             return NO_WORKERS
         return Workers(store_url, self.inventory, self.operations.observer.probes, self.settings.concurrency)
 
-    def create_sweep_context(self, notifier: Notifier, chart_renderer: ChartRenderer | None = None) -> SweepContext:
+    def create_sweep_context(self, notifier: Notifier, chart_renderer: ChartRenderer | None = None) -> "SweepContext":
         """The dependencies of sweeps. `notifier` posts their digests, and `chart_renderer` draws their charts."""
+        from bot.engine.sweep.claimed_run import SweepContext  # noqa: PLC0415 - loaded on first use
+        from bot.engine.sweep.sweeper import Sweeper  # noqa: PLC0415 - loaded on first use
+
         sweeper = Sweeper(
             inventory=self.inventory,
             playbooks=self.operations.playbooks,
@@ -122,7 +126,9 @@ class App:
             self.store.history, self.store, self.policy, self.clock, self.inventory, self.operations.playbooks
         )
 
-    def assistant_service(self) -> AssistantService:
+    def assistant_service(self) -> "AssistantService":
+        from bot.engine.assistant.service import AssistantService  # noqa: PLC0415 - loaded on first use
+
         return AssistantService(self.operations, self.store.history, self.policy, self.sweep_config)
 
     def timeline_reader(self) -> TimelineReader:

@@ -38,7 +38,6 @@ from bot.core.report.quoted_lines import add_quoted_lines
 from bot.core.report.report import Finding, HostReport, Report
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.report.watch import MAX_WATCHED_HOSTS
-from bot.core.show.compare import compare_hosts
 from bot.core.show.private import PrivateAnswer, PrivateRequest
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
@@ -50,7 +49,6 @@ from bot.engine.address_cache import AddressCache
 from bot.engine.change import kill_switch as halt
 from bot.engine.change.offers import list_planning_probes, propose_offers
 from bot.engine.change.path_fixes import add_flow_proposals, add_proposals
-from bot.engine.change.request import list_targets
 from bot.engine.change.service import ChangeService
 from bot.engine.compute import MAX_INLINE_ROWS, compute, is_large_visit
 from bot.engine.diagnosis.compare import add_stored_events
@@ -79,9 +77,6 @@ from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import HoldReason
 from bot.engine.ports.store import StorePort, StoreUnavailable
 from bot.engine.read_log import try_append
-from bot.engine.show import private
-from bot.engine.show.read import MAX_COMPARED_ENDS, Peers, TopicReader, choose_namespace, count_host
-from bot.engine.show.topics import require_topic
 from bot.engine.status import read_still_open
 from bot.engine.trends.config_history import ConfigHistory, RecentChanges
 from bot.probes.listen_queues import EVERY_LISTENER
@@ -257,23 +252,25 @@ class OperationsService:
         return report.model_copy(update={"unlogged": await self._log_view(request.actor, report, "pods")})
 
     async def count(self, kind: str, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> CountsReport:
+        from bot.core.show.compare import compare_hosts  # noqa: PLC0415 - loaded on first use
+        from bot.engine.show import read, topics  # noqa: PLC0415 - loaded on first use
 
         def summarize(counts: HostCounts) -> str:
             if counts.failure is None:
                 return "read"
             return f"could not be read: {counts.failure.reason}"
 
-        topic = require_topic(kind)
+        topic = topics.require_topic(kind)
         match = request.params.get(MATCH_PARAM, "")
-        netns = choose_namespace(topic, request.target, request.params.get(NETNS_PARAM, ""))
-        reader = TopicReader(self.observer, topic, match, netns)
+        netns = read.choose_namespace(topic, request.target, request.params.get(NETNS_PARAM, ""))
+        reader = read.TopicReader(self.observer, topic, match, netns)
         host_count = len(select_hosts(self.inventory, await self._resolve_target(request.target)))
-        peers = Peers(index_addresses(self.inventory.hosts.values()), are_shown=not request.hide_peers)
+        peers = read.Peers(index_addresses(self.inventory.hosts.values()), are_shown=not request.hide_peers)
         build_table = partial(
-            count_host, topic.name, match=match, max_rows=max(MAX_ROWS, MAX_LISTED_ROWS // host_count), peers=peers
+            read.count_host, topic.name, match=match, max_rows=max(MAX_ROWS, MAX_LISTED_ROWS // host_count), peers=peers
         )
         visits: dict[str, tuple[Host, VisitResult]] = {}
-        compares_ends = topic.name == "connections" and 1 < host_count <= MAX_COMPARED_ENDS and not netns
+        compares_ends = topic.name == "connections" and 1 < host_count <= read.MAX_COMPARED_ENDS and not netns
 
         def count_visit(host: Host, visit: VisitResult) -> HostCounts:
             if compares_ends:
@@ -303,6 +300,8 @@ class OperationsService:
         return report.model_copy(update={"unlogged": unlogged})
 
     async def read_private(self, request: PrivateRequest, account: AccountStatus) -> PrivateAnswer:
+        from bot.engine.show import private  # noqa: PLC0415 - loaded on first use
+
         host, *other_hosts = select_hosts(self.inventory, await self._resolve_target(request.target))
         if other_hosts:
             raise RequestError(f"{request.kind} reads one host, but {request.target} selects {1 + len(other_hosts)}")
@@ -418,7 +417,7 @@ class OperationsService:
         return await self.change_service.request_change(change_request, account, run)
 
     async def list_targets(self, target: str, action: str, account: AccountStatus | None = None) -> Sequence[Target]:
-        return await list_targets(self.change_service, target, action, account)
+        return await self.change_service.list_targets(target, action, account)
 
     async def approve(self, change: str, account: AccountStatus, reason: str = "") -> Decision:
         return await self.change_service.approve(change, account, hide_credentials(reason))

@@ -1,23 +1,29 @@
-"""The facade for every operation on changes: propose, approve, deny, revert, apply and settle."""
+"""The facade for every operation on changes: propose, approve, deny, revert, apply and settle.
+
+A diagnosis only proposes, so the code that applies, reverts and settles is loaded on first use.
+"""
+
+# ruff: noqa: PLC0415
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
 
 from bot.core.change import approval
 from bot.core.change.approval import ChangeRecord, ChangeState, Conditions, Decision, Transitioned
 from bot.core.change.change import Change
 from bot.core.change.change_request import DirectChangeRequest
+from bot.core.change.guide import Target
 from bot.core.errors import NetdiagError, RequestError
 from bot.core.hosts.host import Host
 from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Finding, Offer, Proposal
 from bot.core.visit.snapshot import Snapshot
-from bot.engine.change import reconcile, worker
-from bot.engine.change.apply import Postponed
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.propose import ProposalRequest, propose_change
-from bot.engine.change.recheck import recheck_fixes
-from bot.engine.change.request import request_direct_change
-from bot.engine.change.revert import propose_revert
-from bot.engine.change.sequence import find_first_step, read_steps
 from bot.engine.ports.store import StoreUnavailable
+
+if TYPE_CHECKING:
+    from bot.engine.change.apply import Postponed
 
 
 class ChangeService(ChangeContext):
@@ -41,7 +47,15 @@ class ChangeService(ChangeContext):
         self, change_request: DirectChangeRequest, account: AccountStatus, run: str
     ) -> ChangeRecord:
         """Propose a directly requested change. Raises the same errors as `request_direct_change`."""
+        from bot.engine.change.request import request_direct_change
+
         return await request_direct_change(self, change_request, account, run)
+
+    async def list_targets(self, target: str, action: str, account: AccountStatus | None = None) -> Sequence[Target]:
+        """What an action can change on a host. Raises the same errors as `request.list_targets`."""
+        from bot.engine.change.request import list_targets
+
+        return await list_targets(self, target, action, account)
 
     async def approve(self, change_id: str, account: AccountStatus, reason: str = "") -> Decision:
         """Cast a vote, with an optional reason. Raises RequestError (unknown change), ConfigError, StoreUnavailable."""
@@ -64,6 +78,8 @@ class ChangeService(ChangeContext):
 
         Raises RequestError, ConfigError, StoreUnavailable.
         """
+        from bot.engine.change import reconcile
+
         record = await self.get_record(change_id)
         change, conditions = await self._find_change(change_id, require_host=False)
         in_inventory = change.host in self.inventory.hosts
@@ -83,19 +99,28 @@ class ChangeService(ChangeContext):
 
     async def revert(self, change_id: str, account: AccountStatus) -> ChangeRecord:
         """Propose the rollback of an applied change and its steps. Raises the same errors as `propose_revert`."""
+        from bot.engine.change.revert import propose_revert
+        from bot.engine.change.sequence import find_first_step, read_steps
+
         first_step = await find_first_step(self, await self.get_record(change_id))
         steps = await read_steps(self, first_step)
         rollback_id = await propose_revert(self, steps, account)
         return await self.get_record(rollback_id)
 
     async def apply_approved(self) -> None:
+        from bot.engine.change import worker
+
         await worker.run_worker(self)
 
-    async def apply_one(self, change_id: str) -> ChangeRecord | Postponed:
+    async def apply_one(self, change_id: str) -> "ChangeRecord | Postponed":
+        from bot.engine.change import worker
+
         return await worker.apply_and_check(self, change_id)
 
     async def wait_until_settled(self, change_id: str) -> ChangeRecord:
         """Wait until a change and its rollout are settled, by a running bot or, if none runs, by this process."""
+        from bot.engine.change import worker
+
         record = await worker.wait_until_finished(self, change_id)
         if record.change.others and record.settled_at:
             await worker.finish_rollout(self, record)
@@ -103,6 +128,8 @@ class ChangeService(ChangeContext):
         return record
 
     async def reconcile(self) -> None:
+        from bot.engine.change import reconcile
+
         await reconcile.reconcile_changes(self)
 
     async def try_settle_abandoned(self, *, recheck: bool = False) -> str | None:
@@ -110,6 +137,9 @@ class ChangeService(ChangeContext):
 
         Returns any error, so that a read-only store stays usable.
         """
+        from bot.engine.change import reconcile, worker
+        from bot.engine.change.recheck import recheck_fixes
+
         try:
             if not await worker.is_other_worker_alive(self):
                 await reconcile.reconcile_changes(self)
