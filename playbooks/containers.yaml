@@ -224,9 +224,10 @@ findings:
       flows: >-
         failing_flows.flows.filter(f, f.netns_label == c.label && f.direction == "outbound" && f.kind == "unanswered")
       bridges: container_engine.networks.filter(n, n.engine == "docker" && n.driver == "bridge").map(n, n.name)
+      other_bridges: bridges.filter(name, !(name in joined))
       unreachable: >-
-        container_engine.containers.filter(o, o.engine == "docker" && o.networks.exists(n, n.network in bridges
-        && !(n.network in joined) && flows.exists(f, f.to in n.addresses)))
+        container_engine.containers.filter(o, o.engine == "docker"
+        && o.networks.exists(n, n.network in other_bridges && flows.exists(f, f.to in n.addresses)))
       server: unreachable[0]
       attachment: server.networks.filter(n, !(n.network in joined) && flows.exists(f, f.to in n.addresses))[0]
       flow: flows.filter(f, f.to in attachment.addresses)[0]
@@ -281,9 +282,9 @@ findings:
     each: container_engine.containers
     as: c
     let:
-      owners: >-
-        container_engine.containers.filter(o, o.id == c.shares_network_of && o.engine == c.engine && o.user == c.user
-        && o.state == "running" && o.netns != "" && o.network_mode != "container")
+      targets: >-
+        container_engine.containers.filter(o, o.id == c.shares_network_of && o.engine == c.engine && o.user == c.user)
+      owners: targets.filter(o, o.state == "running" && o.netns != "" && o.network_mode != "container")
     where: c.state == "running" && c.network_mode == "container" && c.netns != ""
     when: size(owners) > 0 && owners[0].netns != c.netns
     whole: false

@@ -192,13 +192,14 @@ findings:
       liberal: sysctl(id, "net.netfilter.nf_conntrack_tcp_be_liberal")
       label: netns_label(id)
       reset_receivers: tcp_ext.namespaces.filter(k, k != id && delta(k, "EstabResets") > 0)
+      abort_counters: >-
+        ["TCPAbortOnData", "TCPAbortOnClose", "TCPAbortOnMemory", "TCPAbortOnTimeout", "TCPAbortOnLinger"]
       # Counts resets sent in reply to unexpected packets, which excludes aborts by a program or a timeout. With
       # masquerading, the host sends them itself. It also resets port scans, so its own resets only count while
       # connections behind it are breaking.
       reset_senders: >-
         tcp_ext.namespaces.filter(k, (k != id || size(reset_receivers) > 0)
-        && delta(k, "OutRsts") - delta(k, "TCPAbortOnData") - delta(k, "TCPAbortOnClose") - delta(k, "TCPAbortOnMemory")
-        - delta(k, "TCPAbortOnTimeout") - delta(k, "TCPAbortOnLinger") > 0)
+        && delta(k, "OutRsts") > abort_counters.map(name, delta(k, name)).sum())
       sender_labels: reset_senders.map(k, netns_label(k)).distinct()
     when: >-
       invalid > 0 && liberal == "0"

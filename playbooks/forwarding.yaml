@@ -206,10 +206,13 @@ findings:
       dropping_ipv6: r.forwards6 == false && rate(id, "Ip6InAddrErrors") >= params.many
       lost: 'dropping_ipv4 ? rate(id, "IpInAddrErrors") : rate(id, "Ip6InAddrErrors")'
       setting: 'dropping_ipv4 ? "net.ipv4.ip_forward" : "net.ipv6.conf.all.forwarding"'
-      senders: >-
+      ipv4_senders: >-
         others.filter(o, has(o.routes)
-        && o.routes.namespaces.exists(k, (dropping_ipv4 ? o.routes.namespaces[k].default4
-        : o.routes.namespaces[k].default6) .exists(g, g.gateway in r.addresses))).map(o, o.host)
+        && o.routes.namespaces.exists(k, o.routes.namespaces[k].default4.exists(g, g.gateway in r.addresses)))
+      ipv6_senders: >-
+        others.filter(o, has(o.routes)
+        && o.routes.namespaces.exists(k, o.routes.namespaces[k].default6.exists(g, g.gateway in r.addresses)))
+      senders: '(dropping_ipv4 ? ipv4_senders : ipv6_senders).map(o, o.host)'
     where: r.netns_label == "host" && (dropping_ipv4 || dropping_ipv6)
     when: senders.size() > 0
     whole: false

@@ -111,13 +111,16 @@ findings:
     let:
       gateway: addresses.gateway
       gateway_mac: addresses.gateway_mac
+      same_gateway: >-
+        others.filter(o, has(o.addresses) && o.addresses.gateway == gateway && o.addresses.gateway_mac != "")
+      seen_from_here: >-
+        same_gateway.filter(o, o.addresses.uplink.exists(a, a.address in addresses.neighbours
+        && addresses.neighbours[a.address] == o.addresses.mac)).map(o, o.host)
+      seeing_this_host: >-
+        same_gateway.filter(o, addresses.uplink.exists(a, a.address in o.addresses.neighbours
+        && o.addresses.neighbours[a.address] == addresses.mac)).map(o, o.host)
       # Another site can use the same private address, so only hosts that see each other are compared.
-      peers: >-
-        others.filter(o, has(o.addresses) && o.addresses.gateway == gateway && o.addresses.gateway_mac != ""
-        && (o.addresses.uplink.exists(a, a.address in addresses.neighbours
-        && addresses.neighbours[a.address] == o.addresses.mac)
-        || addresses.uplink.exists(a, a.address in o.addresses.neighbours
-        && o.addresses.neighbours[a.address] == addresses.mac)))
+      peers: same_gateway.filter(o, o.host in seen_from_here || o.host in seeing_this_host)
       differing: peers.filter(o, o.addresses.gateway_mac != gateway_mac).map(o, o.host)
       owners: others.filter(o, has(o.addresses) && o.addresses.mac == gateway_mac).map(o, o.host)
       mac_on_peers: peers.filter(o, o.host == differing[0])[0].addresses.gateway_mac

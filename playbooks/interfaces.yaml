@@ -129,11 +129,12 @@ findings:
       overhead: >-
         (t.kind == "wireguard" ? 60 : t.kind != "" ? 50 : t.name.startsWith("gre") ? 24 : 20) + (over_ipv6 ? 20 : 0)
       physical: links.links.filter(p, p.physical && p.admin_up)
+      uplinks: physical.filter(p, (table.default4 + table.default6).exists(r, r.interface == p.name))
       # A tunnel that is not bound to a NIC follows the default route, unless its MTU was sized for another NIC.
       likely_underlay: >-
         t.carried_by != "" ? physical.filter(p, p.name == t.carried_by)
         : physical.exists(p, p.mtu == t.mtu + overhead) ? physical
-        : physical.filter(p, (table.default4 + table.default6).exists(r, r.interface == p.name))
+        : uplinks
       underlay: "likely_underlay.size() > 0 ? likely_underlay : physical"
       target_mtu: underlay.filter(p, underlay.all(o, p.mtu >= o.mtu))[0].mtu - overhead
     # Cilium leaves the MTU of its devices unchanged and sets the correct one on the pods' routes.
@@ -197,10 +198,8 @@ findings:
         && (w.name == uplink || (w.kind in ["vxlan", "geneve"] && w.name in table.interfaces + table.interfaces6)))
       # A CNI plugin can set the MTU on the containers' routes instead.
       routed_namespaces: routes.namespaces.filter(k, k != host && routes.namespaces[k].default4.size() > 0)
-      route_mtu_fits: >-
-        routed_namespaces.size() > 0
-        && routed_namespaces.all(k, routes.namespaces[k].default4[0].mtu > 0
-        && bottlenecks.all(w, routes.namespaces[k].default4[0].mtu <= w.mtu))
+      route_mtus: routed_namespaces.map(k, routes.namespaces[k].default4[0].mtu)
+      route_mtu_fits: size(route_mtus) > 0 && route_mtus.all(mtu, mtu > 0 && bottlenecks.all(w, mtu <= w.mtu))
       has_pods: netns.namespaces.exists(k, netns.namespaces[k].pod != "")
       bottleneck_names: bottlenecks.map(w, w.name + " (MTU " + string(w.mtu) + ")")
     # A bridge with a NIC as a port is itself the uplink for everything behind it.
@@ -265,19 +264,18 @@ findings:
       host: host_netns()
       table: routes.namespaces[host]
       uplink: '(table.default4 + table.default6).size() > 0 ? (table.default4 + table.default6)[0].interface : ""'
+      routed_links: table.interfaces + table.interfaces6
       egress_links: >-
         links.links.filter(w, w.admin_up
-        && (w.name == uplink
-        || ((w.kind in ["vxlan", "geneve"] || w.name == "tunl0") && w.name in table.interfaces + table.interfaces6)))
+        && (w.name == uplink || ((w.kind in ["vxlan", "geneve"] || w.name == "tunl0") && w.name in routed_links)))
       # Recognizes the host-side interfaces of routed pods by the names that CNI plugins give them.
-      oversized: >-
+      pod_links: >-
         links.links.filter(p, !p.physical && p.admin_up && p.master == ""
-        && p.name.matches("^(cali|veth|lxc|azv|eni)[0-9a-f]") && egress_links.exists(w, w.mtu < p.mtu))
+        && p.name.matches("^(cali|veth|lxc|azv|eni)[0-9a-f]"))
+      oversized: pod_links.filter(p, egress_links.exists(w, w.mtu < p.mtu))
       routed_namespaces: routes.namespaces.filter(k, k != host && routes.namespaces[k].default4.size() > 0)
-      route_mtu_fits: >-
-        routed_namespaces.size() > 0
-        && routed_namespaces.all(k, routes.namespaces[k].default4[0].mtu > 0
-        && egress_links.all(w, routes.namespaces[k].default4[0].mtu <= w.mtu))
+      route_mtus: routed_namespaces.map(k, routes.namespaces[k].default4[0].mtu)
+      route_mtu_fits: size(route_mtus) > 0 && route_mtus.all(mtu, mtu > 0 && egress_links.all(w, mtu <= w.mtu))
       bottlenecks: egress_links.filter(w, w.mtu < oversized[0].mtu)
       bottleneck_names: bottlenecks.map(w, w.name + " (MTU " + string(w.mtu) + ")")
     when: oversized.size() > 0 && !route_mtu_fits

@@ -10,11 +10,12 @@ findings:
     each: links.links
     as: l
     let:
+      link_downs: >-
+        kernel_log.events.filter(e, e.kind == "link-down" && e.device == l.name
+        && e.last_seconds_ago < max(600.0, host.log_seconds))
       # The log can cover weeks, so the count is scaled to a rate per 10 minutes.
       logged: >-
-        kernel_log.events.filter(e, e.kind == "link-down" && e.device == l.name
-        && e.last_seconds_ago < max(600.0, host.log_seconds)
-        && double(e.count) * 600.0 / max(600.0, e.first_seconds_ago - e.last_seconds_ago) >= 2.0)
+        link_downs.filter(e, double(e.count) * 600.0 / max(600.0, e.first_seconds_ago - e.last_seconds_ago) >= 2.0)
       flapping_now: >-
         l.carrier_changes == null ? not_applicable("this kernel does not count carrier changes")
         : l.carrier_flaps >= 2 && l.carrier_changes >= 6

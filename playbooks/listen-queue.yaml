@@ -258,9 +258,9 @@ findings:
       dropped: rate(id, "ListenOverflows")
       # Without ss, the length of a queue is known but not its limit.
       lacks_ss: listen_queues.listeners.exists(q, q.send_q == null)
+      used_queues: listen_queues.listeners.filter(q, q.netns == id && q.send_q == null && q.peak > 0)
       waiting: >-
-        listen_queues.listeners.filter(q, q.netns == id && q.send_q == null && q.peak > 0)
-        .map(q, q.owner.process_label + " on " + q.local + " (" + string(q.peak) + " waiting)").take(10)
+        used_queues.map(q, q.owner.process_label + " on " + q.local + " (" + string(q.peak) + " waiting)").take(10)
     where: params.port == null
     # This also catches overflows between two samples.
     when: delta(id, "ListenOverflows") > 0

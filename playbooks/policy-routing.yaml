@@ -81,13 +81,13 @@ findings:
     let:
       own_tables: route_rules.rules.map(r, [r.family, r.table])
       peers: others.filter(o, has(o.route_rules) && o.route_rules.read)
+      candidates: >-
+        size(peers) < params.peers ? []
+        : peers[0].route_rules.rules.filter(r, r.table != "" && !([r.family, r.table] in own_tables))
       # Source addresses differ from host to host, so rules are compared by table and priority.
       lacking: >-
-        size(peers) >= params.peers
-        ? peers[0].route_rules.rules.filter(r, r.table != "" && !([r.family, r.table] in own_tables)
-        && peers.all(o, o.route_rules.rules.exists(x, x.table == r.table && x.priority == r.priority
-        && x.family == r.family)))
-        : []
+        candidates.filter(r, peers.all(o,
+        o.route_rules.rules.exists(x, x.table == r.table && x.priority == r.priority && x.family == r.family)))
       # Every host has the default rules for main and local, so a dedicated table is listed first.
       dedicated: lacking.filter(r, !(r.table in ["main", "local", "default"]))
       missing: dedicated + lacking.filter(r, !(r in dedicated))

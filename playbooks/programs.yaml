@@ -53,9 +53,10 @@ findings:
     each: expect.open_files
     as: [name, files]
     let:
-      low: >-
-        programs.running.filter(p, p.container == "" && p.pod == "" && (p.name == name || p.unit == name
-        || p.unit == name + ".service" || p.name.size() == 15 && name.startsWith(p.name)) && p.open_files < files)
+      processes: >-
+        programs.running.filter(p, p.name == name || p.unit == name || p.unit == name + ".service"
+        || p.name.size() == 15 && name.startsWith(p.name))
+      low: processes.filter(p, p.container == "" && p.pod == "" && p.open_files < files)
     when: low.size() > 0
     severity: warning
     scope: {program: name}

@@ -13,10 +13,9 @@ findings:
       : not_applicable("the host's gate or recording predates this check")
     as: q
     let:
+      same_program: left_open.stalled.filter(s, s.has_clients_waiting && s.netns == q.netns && s.process == q.process)
       # One finding for the sockets of a process, and for the workers that share a port.
-      siblings: >-
-        left_open.stalled.filter(s, s.has_clients_waiting && s.netns == q.netns && s.process == q.process
-        && (s.pid == q.pid || s.address == q.address || q.port != 0 && s.port == q.port))
+      siblings: same_program.filter(s, s.pid == q.pid || s.address == q.address || q.port != 0 && s.port == q.port)
       is_listener: q.kind.endsWith("listener")
       # Someone may have paused a command such as `curl | less`.
       is_command: q.kind.endsWith("outgoing") && q.owner.kind == "process"

@@ -14,26 +14,23 @@ findings:
     let:
       dropped: delta(id, "IPReversePathFilter")
       filter: >-
-        dropped == 0 ? dyn({"all": 0, "strict": [], "asymmetric": []}) : id in rp_filter.namespaces ? dyn(rp_filter.namespaces[id])
+        dropped > 0 && id in rp_filter.namespaces ? rp_filter.namespaces[id]
         : dyn(unknown("rp_filter cannot be read in a namespace that is dropping packets"))
       strict: filter.strict
       label: netns_label(id)
-      # The counter includes spoofed packets on an uplink and sources without a route, and loose mode is no fix for
-      # either. It takes captured senders, or drops on another interface: no uplink is strict, or one interface received
-      # about that many more packets than it sent. Recordings of earlier releases have no routes, and keep their offer.
       senders: filter.asymmetric
-      one_way: >-
-        label == "host" && links.links.exists(l, l.name in strict && !(l.name in filter.uplinks)
-        && (l.delta.rx_packets - l.delta.tx_packets) * 2 >= dropped
-        && l.delta.rx_packets - l.delta.tx_packets <= dropped * 2)
-      asymmetric: >-
-        dropped > 1 && (size(senders) > 0 || filter.uplinks == null
-        || size(filter.uplinks) > 0 && (!filter.uplinks.exists(name, name in strict) || one_way))
+      internal_links: links.links.filter(l, l.name in filter.strict_internal)
+      unanswered_packets: internal_links.map(l, l.delta.rx_packets - l.delta.tx_packets)
+      # An internal interface received about as many more packets than it sent as the filter dropped.
+      one_way: label == "host" && unanswered_packets.exists(n, n * 2 >= dropped && n <= dropped * 2)
+      # The drops are not on an uplink, where spoofed packets arrive.
+      dropped_internally: size(filter.uplinks) > 0 && (size(filter.strict_uplinks) == 0 || one_way)
+      # The counter includes spoofed packets on an uplink and sources without a route, and loose mode is no fix for
+      # either. Recordings of earlier releases have no routes, and keep their offer.
+      asymmetric: dropped > 1 && (size(senders) > 0 || filter.uplinks == null || dropped_internally)
       # The larger value applies, so it is enough to change the one interface that drops, if a sysctl key can name it.
-      interface: 'size(senders) > 0 ? senders[0].interface : strict[0]'
-      single_interface: >-
-        (size(senders) > 0 ? senders.all(s, s.interface == senders[0].interface) : filter.all == 0 && size(strict) == 1)
-        && string(interface).matches("^[A-Za-z0-9_-]+$")
+      interface: filter.dropping_interface
+      single_interface: interface.matches("^[A-Za-z0-9_-]+$")
       per_second: rate(id, "IPReversePathFilter")
     when: dropped > 0 && size(strict) > 0
     whole: false
@@ -126,8 +123,8 @@ findings:
     let:
       dropped: delta(id, "IPReversePathFilter")
       filter: >-
-        dropped == 0 ? dyn({"all": 0, "strict": [], "loose": []}) : id in rp_filter.namespaces ?
-        dyn(rp_filter.namespaces[id]) : dyn(unknown("rp_filter cannot be read in a namespace that is dropping packets"))
+        dropped > 0 && id in rp_filter.namespaces ? rp_filter.namespaces[id]
+        : dyn(unknown("rp_filter cannot be read in a namespace that is dropping packets"))
       label: netns_label(id)
     when: dropped > 0 && size(filter.strict) == 0
     whole: false

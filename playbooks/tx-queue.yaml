@@ -20,10 +20,12 @@ findings:
       ownerless_sockets: >-
         q.netns in sockstat.namespaces && sockstat.namespaces[q.netns].adrift != null ?
         sockstat.namespaces[q.netns].adrift : 0
+      netvsc_links: >-
+        links.links.filter(l, q.host && l.name == q.device && l.driver == "hv_netvsc"
+        && "stop_queue" in l.delta && "wake_queue" in l.delta)
       # Flushing the queue is not a fix if the driver has still stopped it.
       stopped_queues: >-
-        links.links.filter(l, q.host && l.name == q.device && l.driver == "hv_netvsc" && "stop_queue" in l.delta &&
-        "wake_queue" in l.delta && l.delta["stop_queue"] + l.delta["wake_queue"] == 0)
+        netvsc_links.filter(l, l.delta["stop_queue"] + l.delta["wake_queue"] == 0)
         .map(l, l.value["stop_queue"] - l.value["wake_queue"]).sum()
       missed_wakeup: >-
         q.driver == "hv_netvsc" &&

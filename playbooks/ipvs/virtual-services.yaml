@@ -214,11 +214,13 @@ findings:
         ipvs.real_servers.exists(r, r.netns == vs.netns && r.service == vs.service && (r.left_alone || r.appeared))
       owner: ipvs.tables[vs.netns].owner
       extra_servers: ipvs.real_servers.filter(r, r.netns == vs.netns && r.service == vs.service && r.address in extra)
+      suspects: >-
+        ipvs.suspects.filter(r, r.netns == vs.netns && r.service == vs.service && r.address in extra && r.accepted == 0)
+      wrong_port: suspects.filter(r, size(r.other_ports) > 0 || r.port_disagrees)
+      refusing: suspects.filter(r, r.refused != null && r.refused >= 2 && r.sibling_accepts)
+      silent: suspects.filter(r, r.syn_recv >= 5 && r.established == 0)
       # The extra real servers that also look wrong for a second reason.
-      failing: >-
-        ipvs.suspects.filter(r, r.netns == vs.netns && r.service == vs.service && r.address in extra && r.accepted == 0
-        && (size(r.other_ports) > 0 || r.port_disagrees || (r.refused != null && r.refused >= 2 && r.sibling_accepts)
-        || (r.syn_recv >= 5 && r.established == 0))).map(r, r.address)
+      failing: suspects.filter(r, r in wrong_port || r in refusing || r in silent).map(r, r.address)
     where: params.service == null || vs.service == params.service
     when: >-
       !(vs.service in ipvs.members) ? not_applicable("several namespaces on this host have " + vs.service) :

@@ -8,10 +8,10 @@ findings:
     let:
       # Drivers count ring overflows under one or two of these names.
       kernel_drops: max(max(l.delta["rx_missed_errors"], l.delta["rx_fifo_errors"]), l.delta["rx_over_errors"])
-      driver_drops: >-
-        !(l.driver in ["gve", "vmxnet3"]) ? 0
-        : "rx_out_of_buffers" in l.value ? l.delta["rx_out_of_buffers"]
+      out_of_buffers: >-
+        "rx_out_of_buffers" in l.value ? l.delta["rx_out_of_buffers"]
         : not_applicable("ethtool is needed to read the ring overflows of " + l.name)
+      driver_drops: 'l.driver in ["gve", "vmxnet3"] ? out_of_buffers : 0'
       lost: '"rx_out_of_buffers" in l.delta ? max(kernel_drops, l.delta["rx_out_of_buffers"]) : kernel_drops'
       received: l.delta["rx_packets"]
       rate: double(lost) / links.seconds
@@ -24,6 +24,7 @@ findings:
     when: >-
       (kernel_drops >= 10 && kernel_drops * 10000 >= received)
       || (driver_drops >= 10 && driver_drops * 10000 >= received)
+    whole: true
     severity:
       critical: lost * 100 >= received
       else: warning
@@ -200,9 +201,9 @@ findings:
       received: l.delta["rx_packets"]
       # /proc/net/dev sums four error types as "frame", and some drivers only report them as rx_errors.
       other_errors: l.delta["rx_over_errors"] + l.delta["rx_length_errors"]
-      damaged: >-
-        max(max(l.delta["rx_crc_errors"], l.delta["rx_frame_errors"] - other_errors), l.delta["rx_errors"] -
-        other_errors - l.delta["rx_missed_errors"] - l.delta["rx_fifo_errors"])
+      frame_errors: l.delta["rx_frame_errors"] - other_errors
+      unclassified_errors: l.delta["rx_errors"] - other_errors - l.delta["rx_missed_errors"] - l.delta["rx_fifo_errors"]
+      damaged: max(max(l.delta["rx_crc_errors"], frame_errors), unclassified_errors)
       rate: double(damaged) / links.seconds
     where: l.physical
     when: damaged >= 3 && damaged * 100000 >= received

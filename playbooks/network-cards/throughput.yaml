@@ -6,22 +6,20 @@ findings:
     each: links.links
     as: l
     let:
-      # NICs with these drivers support at least 1 Gbit/s.
-      gigabit: >-
-        l.driver in ["igb", "igc", "ixgbe", "i40e", "ice", "tg3", "bnx2", "bnx2x", "bnxt_en", "mlx4_en", "mlx4_core",
-        "mlx5_core", "be2net", "sfc", "qede", "cxgb4", "atlantic", "e1000e"]
       # NICs with these drivers usually exceed 1 Gbit/s, so their link modes are checked at that speed too.
       multi_gigabit: >-
         l.driver in ["ixgbe", "i40e", "ice", "mlx4_core", "mlx5_core", "bnx2x", "bnxt_en", "qede", "cxgb4", "sfc",
         "be2net", "atlantic"]
+      # NICs with these drivers support at least 1 Gbit/s.
+      gigabit: multi_gigabit || l.driver in ["igb", "igc", "tg3", "bnx2", "mlx4_en", "e1000e"]
       max_speed: dyn(nics.nics[l.name].fastest)
       partner_speed: dyn(nics.nics[l.name].partner_fastest)
+      partner_is_faster: >-
+        partner_speed == null ? not_applicable("the link partner of " + l.name + " advertises no link modes")
+        : partner_speed > l.speed
       could_be_faster: >-
         max_speed == null ? not_applicable("the driver of " + l.name + " does not report its link modes")
-        : max_speed > l.speed
-        && (l.speed <= 100
-        || (partner_speed == null ? not_applicable("the link partner of " + l.name + " advertises no link modes")
-        : partner_speed > l.speed))
+        : max_speed > l.speed && (l.speed <= 100 || partner_is_faster)
       slow_for_driver: l.speed <= 100 && gigabit
       slow_for_link_modes: >-
         (l.speed <= 100 || (l.speed <= 1000 && multi_gigabit))
@@ -135,9 +133,10 @@ findings:
       packets: l.delta["rx_packets"] + l.delta["tx_packets"]
       conntrack_limit: '"conntrack_allowance_exceeded" in exceeded'
       link_local_limit: '"linklocal_allowance_exceeded" in exceeded'
-      expected: >-
-        l.driver == "ena" ? ["bw_in_allowance_exceeded", "bw_out_allowance_exceeded", "pps_allowance_exceeded",
-        "conntrack_allowance_exceeded", "linklocal_allowance_exceeded"] : ["tx_no_space", "tx_busy", "vf_tx_dropped"]
+      ena_counters: >-
+        ["bw_in_allowance_exceeded", "bw_out_allowance_exceeded", "pps_allowance_exceeded",
+        "conntrack_allowance_exceeded", "linklocal_allowance_exceeded"]
+      expected: 'l.driver == "ena" ? ena_counters : ["tx_no_space", "tx_busy", "vf_tx_dropped"]'
     where: l.driver in ["ena", "hv_netvsc"]
     # Short bursts above the bandwidth limit are normal. Dropped connections and DNS queries are not.
     when: >-

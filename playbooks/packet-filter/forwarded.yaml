@@ -157,11 +157,14 @@ findings:
         (b.container != "" ? b.container : b.address.contains(":") ? "[" + b.address + "]" : b.address) + ":"
         + string(b.port)
       published: string(b.published_port)
+      has_no_known_fix: >-
+        b.container == "" || b.owner == "firewalld" || b.table.matches("netavark|docker")
+        || b.owner == "ufw" && !b.rule.startsWith("policy")
       # A container's address changes, so the advised rules match its bridge or its published port instead.
       remedy: >-
-        b.container == "" || b.owner == "firewalld" || b.table.matches("netavark|docker") ? "manual"
+        has_no_known_fix ? "manual"
         : b.owner == "Docker" && b.engine == "docker" ? "restart"
-        : b.owner == "ufw" ? (b.rule.startsWith("policy") ? "ufw" : "manual")
+        : b.owner == "ufw" ? "ufw"
         : b.tool == "nft" ? "nft"
         : "iptables"
       chain: 'b.owner == "Docker" ? "DOCKER-USER" : b.chain'

@@ -77,10 +77,15 @@ findings:
       here: packet_filter.addresses
       there: tcp_retransmits.connections.filter(c, c.state == "SYN-SENT").map(c, c.peer_address)
     let:
+      # Each other host, with its unanswered connection attempts.
+      attempts: >-
+        others.filter(o, has(o.tcp_retransmits))
+        .map(o, {"host": o.host, "connections": o.tcp_retransmits.connections.filter(c, c.state == "SYN-SENT")})
+      filtered_addresses: 'packet_filter.addresses.filter(a, d.family != (a.contains(":") ? "ipv4" : "ipv6"))'
+      port_suffixes: listen_queues.listeners.map(q, ":" + string(q.port))
       clients: >-
-        others.filter(o, has(o.tcp_retransmits) && o.tcp_retransmits.connections.exists(c, c.state == "SYN-SENT"
-        && c.peer_address in packet_filter.addresses && d.family != (c.peer_address.contains(":") ? "ipv4" : "ipv6")
-        && listen_queues.listeners.exists(q, c.peer.endsWith(":" + string(q.port))))).map(o, o.host)
+        attempts.filter(o, o.connections.exists(c, c.peer_address in filtered_addresses
+        && port_suffixes.exists(suffix, c.peer.endsWith(suffix)))).map(o, o.host)
       listeners: >-
         listen_queues.listeners.filter(q, q.netns_label == "host" && q.port in d.ports && !q.address.startsWith("127.")
         && q.address != "::1")
@@ -249,10 +254,11 @@ findings:
     as: d
     let:
       outbound: '"output" in d.hooks && !("input" in d.hooks) && !("forward" in d.hooks)'
+      internal_peer_is_silent: tcp_retransmits.connections.exists(c, c.state == "SYN-SENT" && c.peer_internal)
       # An egress policy stops update checks and telemetry all day. One connection attempt sends a SYN each second.
       routine: >-
         outbound && d.service == "" && !d.neighbor_discovery && double(d.packets) <= packet_filter.seconds + 1.0
-        && !tcp_retransmits.connections.exists(c, c.state == "SYN-SENT" && c.peer_internal)
+        && !internal_peer_is_silent
       rule: d.rule + " in " + d.table + " " + d.chain
     # None of these can be a scan from the internet.
     where: >-
@@ -370,12 +376,13 @@ findings:
         && c.state == "SYN-SENT") .map(c, c.peer_address.contains(":")
         ? "ipv6"
         : "ipv4")
+      unconditional_rules: >-
+        packet_filter.denials.filter(d,
+        d.rule.matches("^(policy|drop|reject|-A [^ ]+( -i [^ ]+)?( -m comment --comment (\"[^\"]*\"|[^ ]+))?( -i [^ ]+)? -j)"))
       # Only a catch-all rule drops replies. If just one address family lacks a rule for established connections, it
       # may be blocked on purpose, so a connection in that family must be waiting.
       catch_all_rules: >-
-        packet_filter.denials.filter(d, "input" in d.hooks
-        && d.rule.matches("^(policy|drop|reject|-A [^ ]+( -i [^ ]+)?( -m comment --comment (\"[^\"]*\"|[^ ]+))?( -i [^
-        ]+)? -j)")
+        unconditional_rules.filter(d, "input" in d.hooks
         && (!packet_filter.accepts_answers || (d.family in packet_filter.stateless && d.family in waiting_families)))
       counted: catch_all_rules.filter(d, d.packets != null)
       iptables: 'counted[0].tool != "nft" ? counted[0].tool : counted[0].family == "ipv6" ? "ip6tables" : "iptables"'

@@ -147,10 +147,11 @@ findings:
         flow_route.to.contains(":") ? "net.bridge.bridge-nf-call-ip6tables" : "net.bridge.bridge-nf-call-iptables"
       bridged: flow_route.forth.kind == "bridge"
       backend: flow_route.forth.next_hop
+      lacks_snat: >-
+        flow_filter.source_nat == null ? unknown("the NAT rules could not be evaluated")
+        : flow_filter.source_nat == ""
       not_masqueraded: >-
-        (flow_filter.source_nat == null ? unknown("the NAT rules could not be evaluated")
-        : flow_filter.source_nat == "")
-        && (!flow_route.bypasses_firewall || unknown(flow_route.dataplane + " can masquerade in eBPF"))
+        lacks_snat && (!flow_route.bypasses_firewall || unknown(flow_route.dataplane + " can masquerade in eBPF"))
     when: >-
       backend in flow_attempts.compared.backends && flow_route.card == flow_route.forth.interface
       && !(flow_route.forth.neighbour in ["FAILED", "INCOMPLETE"]) && backend != flow_route.source
@@ -212,14 +213,16 @@ findings:
     traits: {layer: firewall, rank: symptom}
     let:
       compared: flow_attempts.compared
+      is_virtual_link: flow_route.forth.kind in ["bridge", "veth", "vxlan", "geneve"]
       # the uplink can be a bridge or a veth too
       to_container: >-
-        flow_route.forth.kind in ["bridge", "veth", "vxlan", "geneve"] && flow_route.forth.next_hop == flow_route.to
+        is_virtual_link && flow_route.forth.next_hop == flow_route.to
         && flow_route.forth.interface != flow_route.gateway_interface
+      lacks_snat: >-
+        flow_filter.source_nat == null ? unknown("the NAT rules could not be evaluated")
+        : flow_filter.source_nat == ""
       not_masqueraded: >-
-        (flow_filter.source_nat == null ? unknown("the NAT rules could not be evaluated")
-        : flow_filter.source_nat == "")
-        && (!flow_route.bypasses_firewall || unknown(flow_route.dataplane + " can masquerade in eBPF"))
+        lacks_snat && (!flow_route.bypasses_firewall || unknown(flow_route.dataplane + " can masquerade in eBPF"))
     when: >-
       compared.host_connects != null && compared.host_connects && (compared.from_container || compared.next_host == "")
       && flow_route.forth.outcome == "sent" && flow_route.forth.interface != flow_route.card && !to_container

@@ -14,12 +14,13 @@ findings:
         flow_filter.denials.filter(d, !d.unknown_action && flow_filter.sent > 0 && !d.counted
         && flow_filter.lost >= flow_filter.sent)
       limits: >-
-        flow_filter.rate_limits.filter(l, (!l.counted || l.packets > 0) && flow_attempts.attempts.exists(a,
-        a.outcome in (l.rejects ? ["refused", "unreachable"] : ["silent"])))
+        flow_filter.rate_limits.filter(l, (!l.counted || l.packets > 0)
+        && flow_attempts.attempts.exists(a, a.outcome in l.outcomes))
       proven: size(certain) > 0 || size(counted) > 0
       limited: '!proven && size(limits) > 0'
+      counters_decide: size(counted) > 0 && (size(certain) == 0 || size(flow_filter.candidates) > 0)
       d: >-
-        size(counted) > 0 && (size(certain) == 0 || size(flow_filter.candidates) > 0) ? counted[0]
+        counters_decide ? counted[0]
         : size(certain) > 0 ? certain[0]
         : limited ? dyn(limits[0])
         : uncounted[size(uncounted) - 1]
@@ -27,30 +28,27 @@ findings:
         flow_filter.reply_verdict != "accept"
         && (d == flow_filter.reply_decided_by || d in flow_filter.reply_candidates)
       # The tool in whose syntax the manual steps allow the connection.
-      syntax: >-
-        limited || blocks_replies || d.port == 0 || d.source == "" || d.destination == "" ? ""
-        : d.owner == "firewalld" ? (d.direction == "in" && d.zone != "" ? "firewalld" : "firewalld-policy")
-        : d.owner == "Docker" && d.tool != "nft" && d.table == "filter" ? "Docker"
-        : d.owner in ["", "Docker"] ? (d.tool == "nft" ? "nft" : "iptables")
-        : d.owner
+      syntax: 'limited || blocks_replies ? "" : d.syntax'
       # what would still block the connection after the first advised rule, in either direction
       next_rule: 'syntax == "" ? null : flow_filter.next_denial'
       reply_rule: 'blocks_replies ? dyn(d) : syntax == "" ? null : flow_filter.next_reply_denial'
       stateless: flow_filter.untracked || reply_rule.table == "raw" || reply_rule.table.endsWith(" raw")
       family: 'flow_route.to.contains(":") ? "ip6" : "ip"'
       chain: 'syntax == "Docker" ? "DOCKER-USER" : d.chain'
+      rich_match: >-
+        "source address=" + d.source + " destination address=" + d.destination + " port port=" + string(d.port)
       rich_rule: >-
-        "rule priority=-32768 family=ipv" + string(flow_route.ip_version) + " source address=" + d.source
-        + " destination address=" + d.destination + " port port=" + string(d.port) + " protocol=" + flow_route.protocol
-        + " accept"
-      # Never true: it is either false or unknown, with the reason.
-      undecidable: >-
-        (size(flow_filter.unread) > 0 && unknown(flow_filter.unread[0]))
-        || flow_filter.denials.exists(u, u.unknown_action && (!u.counted || u.packets > 0)
+        "rule priority=-32768 family=ipv" + string(flow_route.ip_version) + " " + rich_match
+        + " protocol=" + flow_route.protocol + " accept"
+      # These three are never true: each is either false or unknown, with the reason.
+      rules_unread: size(flow_filter.unread) > 0 && unknown(flow_filter.unread[0])
+      action_unknown: >-
+        flow_filter.denials.exists(u, u.unknown_action && (!u.counted || u.packets > 0)
         && unknown("netdiag does not know what this firewall rule does: " + u.rule))
-        || (flow_filter.sent == 0 && size(flow_filter.denials) > 0
-        && unknown("a firewall rule may deny it: " + flow_filter.denials[0].rule))
-    when: proven || limited || size(uncounted) > 0 || undecidable
+      nothing_sent: >-
+        flow_filter.sent == 0 && size(flow_filter.denials) > 0
+        && unknown("a firewall rule may deny it: " + flow_filter.denials[0].rule)
+    when: proven || limited || size(uncounted) > 0 || rules_unread || action_unknown || nothing_sent
     whole: false
     severity: {critical: proven, else: warning}
     scope: {to: flow_route.to}

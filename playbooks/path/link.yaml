@@ -80,10 +80,10 @@ findings:
     keywords: [cable, unplugged, linkdown]
     traits: {layer: link, rank: root, explains: [path-next-hop-silent, path-answers-lost]}
     let:
+      sides: 'flow_route.back == null ? [flow_route.forth] : [flow_route.forth, dyn(flow_route.back)]'
       # A bridge without containers has no carrier either, and there the route is at fault. A veth has its own finding.
       dead_routes: >-
-        (flow_route.back == null ? [flow_route.forth]
-        : [flow_route.forth, dyn(flow_route.back)]).filter(side, side.no_carrier && side.port == null
+        sides.filter(side, side.no_carrier && side.port == null
         && (side.kind != "bridge" || side.interface == flow_route.gateway_interface))
       link: dead_routes[0].interface
       replies: '!flow_route.forth.no_carrier'

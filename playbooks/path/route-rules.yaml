@@ -43,10 +43,11 @@ findings:
       tables: flow_seen.other_tables.filter(name, flow_seen.other_tables[name] != flow_route.forth.interface)
       link: flow_seen.other_tables[tables[0]]
       compared: flow_attempts.compared
+      lacks_snat: >-
+        flow_filter.source_nat == null ? unknown("the NAT rules could not be evaluated")
+        : flow_filter.source_nat == ""
       not_masqueraded: >-
-        (flow_filter.source_nat == null ? unknown("the NAT rules could not be evaluated")
-        : flow_filter.source_nat == "")
-        && (!flow_route.bypasses_firewall || unknown(flow_route.dataplane + " can masquerade in eBPF"))
+        lacks_snat && (!flow_route.bypasses_firewall || unknown(flow_route.dataplane + " can masquerade in eBPF"))
     when: >-
       size(tables) > 0 && !flow_route.forth.route.contains(" table ") && compared.from_container
       && compared.host_connects != null && compared.host_connects && not_masqueraded

@@ -10,14 +10,17 @@ findings:
       : i.networks.map(n, "VRRP " + string(i.vrid) + " " + n)))
     same_moment: true  # addresses can move between two readings
     let:
+      # Each other host, with its instances that hold one of these addresses.
+      holders: >-
+        others.filter(o, has(o.keepalived))
+        .map(o, {"host": o.host, "instances": o.keepalived.instances.filter(j, j.held.exists(a, a in i.held))})
       # Another site may use the same address, so the hosts must also share a network.
       other_masters: >-
-        others.filter(o, has(o.keepalived) && o.keepalived.instances.exists(j, j.held.exists(a, a in i.held)
-        && (j.networks.size() == 0 || i.networks.size() == 0 || j.networks.exists(n, n in i.networks))))
+        holders.filter(o, o.instances.exists(j, size(j.networks) == 0 || size(i.networks) == 0
+        || j.networks.exists(n, n in i.networks)))
       master_names: other_masters.map(o, o.host)
       group_was_read: others.exists(o, has(o.keepalived) && o.keepalived.instances.exists(j, j.vrid == i.vrid))
-      peer_instances: >-
-        other_masters.map(o, o.keepalived.instances.filter(j, j.held.exists(a, a in i.held))[0])
+      peer_instances: other_masters.map(o, o.instances[0])
       ids_differ: peer_instances.exists(j, j.vrid != i.vrid)
       # One packet against several adverts is something else: IPv6 uses multicast for neighbor and router discovery.
       stray_here: 'peer_instances.exists(j, j.multicast_out != null && j.multicast_out > 2) ? 1 : 0'

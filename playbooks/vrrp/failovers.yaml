@@ -6,18 +6,16 @@ findings:
     as: r
     let:
       instances: keepalived.instances.filter(i, i.pid == r.pid && i.name == r.name)
-      # A paused or frozen process is not runnable, so it accumulates no run delay. Every time slice adds a little
-      # delay on any host, which over months exceeds a real stall.
+      # A paused or frozen process is not runnable, so it accumulates no run delay.
       waited: >-
-        instances.exists(i, !i.stopped && (i.throttled > 0 || (i.waited != null && i.waited >= i.advert_interval)
-        || (i.waited_since_start != null && i.slices_since_start != null
-        && i.waited_since_start >= 0.8 * r.longest_stall + 0.0001 * double(i.slices_since_start))))
+        instances.exists(i, !i.stopped
+        && (i.short_of_cpu || i.excess_wait != null && i.excess_wait >= 0.8 * r.longest_stall))
       throttled: instances.exists(i, i.throttled > 0)
       realtime: instances.exists(i, i.policy == "rr" || i.policy == "fifo" || i.policy == "deadline")
       denied: instances.exists(i, i.realtime_denied)
     where: r.moves >= params.moves && r.flapping && r.cause == "stall"
     when: >-
-      waited || (instances.exists(i, i.waited_since_start != null && i.slices_since_start != null) ? false
+      waited || (instances.exists(i, i.excess_wait != null) ? false
       : not_applicable("this kernel does not report how long a process waits for a CPU (no schedstat)"))
     severity: critical
     scope: {netns: r.netns, instance: r.name, vrid: r.vrid}
@@ -96,27 +94,23 @@ findings:
     each: keepalived_log.routers
     as: r
     across: [keepalived_log]
-    match: keepalived_log.routers.map(r, r.networks.map(n, string(r.vrid) + " " + n))
+    match: keepalived_log.routers.map(r, r.groups)
     let:
-      stalled: >-
-        others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid && p.cause == "stall"
-        && p.networks.exists(n, n in r.networks))).map(o, o.host)
+      # Each other host, with its routers of the same VRRP group.
+      peer_logs: >-
+        others.filter(o, has(o.keepalived_log))
+        .map(o, {"host": o.host, "routers": o.keepalived_log.routers.filter(p, p.groups.exists(g, g in r.groups))})
+      stalled: peer_logs.filter(o, o.routers.exists(p, p.cause == "stall")).map(o, o.host)
       restarted: >-
-        others.filter(o, r.late_inferred && has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
-        && p.last_start != null && p.last_start <= r.last_late + 2.0 && p.networks.exists(n, n in r.networks)))
-        .map(o, o.host)
-      checked: >-
-        others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
-        && p.cause == "check" && p.networks.exists(n, n in r.networks))).map(o, o.host)
-      peers_missing_adverts: >-
-        others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
-        && p.late > 0 && p.networks.exists(n, n in r.networks))).map(o, o.host)
+        peer_logs.filter(o, r.late_inferred
+        && o.routers.exists(p, p.last_start != null && p.last_start <= r.last_late + 2.0)).map(o, o.host)
+      checked: peer_logs.filter(o, o.routers.exists(p, p.cause == "check")).map(o, o.host)
+      peers_missing_adverts: peer_logs.filter(o, o.routers.exists(p, p.late > 0)).map(o, o.host)
       instances: keepalived.instances.filter(i, i.pid == r.pid && i.name == r.name)
       # Same test as in vrrp-starved.
       waited: >-
-        instances.exists(i, !i.stopped && (i.throttled > 0 || (i.waited != null && i.waited >= i.advert_interval)
-        || (i.waited_since_start != null && i.slices_since_start != null
-        && i.waited_since_start >= 0.8 * r.longest_stall + 0.0001 * double(i.slices_since_start))))
+        instances.exists(i, !i.stopped
+        && (i.short_of_cpu || i.excess_wait != null && i.excess_wait >= 0.8 * r.longest_stall))
       has_schedstat: instances.exists(i, i.waited_since_start != null)
     when: r.moves >= params.moves && r.flapping
     severity: critical
@@ -286,20 +280,18 @@ findings:
     each: keepalived_log.routers
     as: r
     across: [keepalived_log]
-    match: keepalived_log.routers.map(r, r.networks.map(n, string(r.vrid) + " " + n))
+    match: keepalived_log.routers.map(r, r.groups)
     let:
-      stalled: >-
-        others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid && p.cause == "stall"
-        && p.networks.exists(n, n in r.networks))).map(o, o.host)
+      # Each other host, with its routers of the same VRRP group.
+      peer_logs: >-
+        others.filter(o, has(o.keepalived_log))
+        .map(o, {"host": o.host, "routers": o.keepalived_log.routers.filter(p, p.groups.exists(g, g in r.groups))})
+      stalled: peer_logs.filter(o, o.routers.exists(p, p.cause == "stall")).map(o, o.host)
       restarted: >-
-        others.filter(o, r.late_inferred && has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
-        && p.last_start != null && p.last_start <= r.last_late + 2.0 && p.networks.exists(n, n in r.networks)))
-        .map(o, o.host)
+        peer_logs.filter(o, r.late_inferred
+        && o.routers.exists(p, p.last_start != null && p.last_start <= r.last_late + 2.0)).map(o, o.host)
       instances: keepalived.instances.filter(i, i.pid == r.pid && i.name == r.name)
-      # Same test as in vrrp-starved.
-      waited: >-
-        instances.exists(i, i.waited_since_start != null && i.slices_since_start != null
-        && i.waited_since_start >= 0.8 * r.longest_stall + 0.0001 * double(i.slices_since_start))
+      waited: instances.exists(i, i.excess_wait != null && i.excess_wait >= 0.8 * r.longest_stall)
       has_schedstat: instances.exists(i, i.waited_since_start != null)
       # keepalived logs late timers only since 2.1.
       halted: r.cause == "stall" || (r.stood_still != "" && !(r.cause in ["check", "interface", "refused"]))

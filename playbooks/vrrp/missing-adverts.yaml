@@ -5,18 +5,17 @@ findings:
     each: keepalived_log.routers
     as: r
     across: [keepalived_log]
-    match: keepalived_log.routers.map(r, r.networks.map(n, string(r.vrid) + " " + n))
+    match: keepalived_log.routers.map(r, r.groups)
     let:
-      stalled: >-
-        others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid && p.cause == "stall"
-        && p.networks.exists(n, n in r.networks))).map(o, o.host)
+      # Each other host, with its routers of the same VRRP group.
+      peer_logs: >-
+        others.filter(o, has(o.keepalived_log))
+        .map(o, {"host": o.host, "routers": o.keepalived_log.routers.filter(p, p.groups.exists(g, g in r.groups))})
+      stalled: peer_logs.filter(o, o.routers.exists(p, p.cause == "stall")).map(o, o.host)
       restarted: >-
-        others.filter(o, r.late_inferred && has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
-        && p.last_start != null && p.last_start <= r.last_late + 2.0 && p.networks.exists(n, n in r.networks)))
-        .map(o, o.host)
-      peers: >-
-        others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
-        && p.networks.exists(n, n in r.networks))).map(o, o.host)
+        peer_logs.filter(o, r.late_inferred
+        && o.routers.exists(p, p.last_start != null && p.last_start <= r.last_late + 2.0)).map(o, o.host)
+      peers: peer_logs.filter(o, size(o.routers) > 0).map(o, o.host)
       instances: keepalived.instances.filter(i, i.pid == r.pid && i.name == r.name)
     when: r.late >= 2 && r.late_now && (!r.late_inferred || restarted.size() == 0)
     severity: critical
@@ -105,9 +104,10 @@ findings:
     let:
       observed_long_enough: keepalived.seconds >= 1.5 * i.advert_interval
       not_running: i.stopped || (observed_long_enough && i.runs != null && i.runs == 0)
-      not_sending: >-
-        observed_long_enough && i.peers.size() == 0 && i.joined &&
-        (i.multicast_out == null ? not_applicable("this kernel does not count multicast") : i.multicast_out == 0)
+      sent_no_multicast: >-
+        i.multicast_out == null ? not_applicable("this kernel does not count multicast")
+        : i.multicast_out == 0
+      not_sending: observed_long_enough && i.peers.size() == 0 && i.joined && sent_no_multicast
       save_rules: 'i.multicast_group.contains(":") ? "ip6tables-save" : "iptables-save"'
     where: i.pid > 0 && i.held.size() > 0
     when: not_running || not_sending

@@ -510,18 +510,18 @@ ipv6-packets-lost:
 
 # rp-filter
 rp-filter-drops:
-  given: {label: host, single_interface: true, filter: {uplinks: [eth0], asymmetric: []}}
+  given: {label: host, single_interface: true, filter: {uplinks: [eth0], asymmetric: [], strict_uplinks: [eth0]}}
   pairs:
     - {strict: [eth0], delta(IPReversePathFilter): X, 2: info, 3: warning}
-    - {strict: [vx0], dropped: X, 1: no offer 1, 2: offer 1}
+    - {strict: [vx0], filter.strict_uplinks: [], dropped: X, 1: no offer 1, 2: offer 1}
     - strict: [eth0, vx0]
       dropped: 100
-      links.links: [{name: vx0, delta: {rx_packets: X, tx_packets: 0}}]
+      internal_links: [{delta: {rx_packets: X, tx_packets: 0}}]
       49: no offer 1
       50: offer 1
     - strict: [eth0, vx0]
       dropped: 100
-      links.links: [{name: vx0, delta: {rx_packets: X, tx_packets: 0}}]
+      internal_links: [{delta: {rx_packets: X, tx_packets: 0}}]
       200: offer 1
       201: no offer 1
 
@@ -779,10 +779,7 @@ vrrp-starved:
   given: {r: {moves: 3, flapping: true, cause: stall, longest_stall: 1.0}}
   pairs:
     - {waited: true, r.moves: X, 2: healthy, 3: critical}
-    - instances: [&instance {stopped: false, throttled: 0, waited: null, waited_since_start: X, slices_since_start: 0}]
-      0.799: healthy
-      0.801: critical
-    - {instances: [{<<: *instance, slices_since_start: 100000}], 10.79: healthy, 10.81: critical}
+    - {instances: [{stopped: false, short_of_cpu: false, excess_wait: X}], 0.799: healthy, 0.801: critical}
 vrrp-flapping:
   pairs:
     - {r: {flapping: true, moves: X}, 2: healthy, 3: critical}
@@ -792,8 +789,8 @@ vrrp-moved:
 vrrp-adverts-late:
   pairs:
     - {r: {late_now: true, late_inferred: false, late: X}, 1: healthy, 2: critical}
-    - r: {late_now: true, late_inferred: true, late: 2, last_late: 8.0, vrid: 51, networks: [a]}
-      others: [{host: b, keepalived_log: {routers: [{vrid: 51, networks: [a], last_start: X}]}}]
+    - r: {late_now: true, late_inferred: true, late: 2, last_late: 8.0, groups: [a]}
+      others: [{host: b, keepalived_log: {routers: [{groups: [a], last_start: X}]}}]
       10.0: healthy
       10.01: critical
 vrrp-no-master:

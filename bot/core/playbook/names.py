@@ -37,7 +37,7 @@ def other_host_model(facts: Mapping[str, type[Facts]]) -> type[BaseModel]:
     return create_model("Other", __config__=ConfigDict(defer_build=True), **fields)
 
 
-MAX_LETS = 16
+MAX_LETS = 24
 
 _CEL_KEYWORDS = (
     "true false null in as break const continue else for function if import let loop package namespace return var void"

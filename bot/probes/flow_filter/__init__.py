@@ -100,6 +100,21 @@ class FlowDenial(DerivedFacts):
         details = ", ".join(filter(None, (self.owner, self.tool if self.tool.endswith("-legacy") else "")))
         return f"firewall ({details})" if details else "firewall"
 
+    @computed_field
+    @property
+    def syntax(self) -> str:
+        """The syntax in which to allow the packet: "iptables", "nft", "Docker" (in DOCKER-USER), "firewalld" (in a
+        zone), "firewalld-policy", or another `owner`. Empty if its addresses or port are unknown."""
+        if not (self.port and self.source and self.destination):
+            return ""
+        if self.owner == "firewalld":
+            return "firewalld" if self.direction == "in" and self.zone else "firewalld-policy"
+        if self.owner == "Docker" and self.tool != "nft" and self.table == "filter":
+            return "Docker"
+        if self.owner in ("", "Docker"):
+            return "nft" if self.tool == "nft" else "iptables"
+        return self.owner
+
 
 class FlowRateLimit(FlowDenial):
     """A rule that denies connections above a rate. Its counter only includes packets above that rate."""
@@ -114,6 +129,12 @@ class FlowRateLimit(FlowDenial):
     def description(self) -> str:
         """`count` and `seconds` for display, such as "rate limit of 6 connections per 30 s"."""
         return describe_rate_limit(self.count, self.seconds)
+
+    @computed_field
+    @property
+    def outcomes(self) -> list[str]:
+        """The outcomes in `flow_attempts` of a connection that it denies."""
+        return ["refused", "unreachable"] if self.rejects else ["silent"]
 
 
 class FlowBackend(Facts):

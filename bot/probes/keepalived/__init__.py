@@ -7,6 +7,8 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import TypeVar
 
+from pydantic import computed_field
+
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import (
     DENIED,
@@ -23,6 +25,7 @@ from bot.core.visit.probe import (
 from bot.core.visit.units import ClockTicks, Seconds, Share
 from bot.core.visit.unprivileged import split_not_read
 from bot.probes._shared.cgroup import parse_cgroup
+from bot.probes._shared.derived import DerivedFacts
 from bot.probes._shared.keepalived_files import ParseBudget
 from bot.probes._shared.text import InNamespace, elapsed_seconds, parse_number, parse_start_time, require_evidence
 from bot.probes.keepalived.config import STANDARD_GROUPS, VirtualRouter, parse_routers
@@ -41,9 +44,11 @@ NO_ADDRESSES = NamespaceAddresses()
 MAX_DAEMON_INSTANCES = 255
 MAX_INSTANCES = 512
 """Any user can name a process keepalived, and the log is searched once for each instance in its configuration."""
+WAIT_PER_SLICE_SECONDS = 0.0001
+"""Every time slice adds a little run delay on any host, which over months exceeds a real stall."""
 
 
-class VrrpRouter(InNamespace):
+class VrrpRouter(InNamespace, DerivedFacts):
     """The identity and timing of one virtual router."""
 
     name: str
@@ -70,6 +75,12 @@ class VrrpRouter(InNamespace):
     """Destination of its multicast adverts: by default "224.0.0.18", or "ff02::12" for IPv6."""
     version: int = 2
     """VRRP version, 2 or 3. Only version 2 rejects adverts with another interval."""
+
+    @computed_field
+    @property
+    def groups(self) -> list[str]:
+        """`vrid` with each of `networks`, such as "51 10.0.0.0/24". Routers that share one back each other up."""
+        return [f"{self.vrid} {network}" for network in self.networks]
 
 
 class VrrpInstance(VrrpRouter):
@@ -120,6 +131,20 @@ class VrrpInstance(VrrpRouter):
     """Path of keepalived's main configuration file."""
     uid: int = 0
     """Real user id of the process; 0 for root, and when it is not running."""
+
+    @computed_field
+    @property
+    def short_of_cpu(self) -> bool:
+        """Whether, during the visit, its cgroup was throttled or it waited for a CPU for a whole advert interval."""
+        return self.throttled > 0 or (self.waited is not None and self.waited >= self.advert_interval)
+
+    @computed_field
+    @property
+    def excess_wait(self) -> Seconds[float | None]:
+        """`waited_since_start` less 0.1 ms for each time slice, so negative on an idle host; null without schedstat."""
+        if self.waited_since_start is None or self.slices_since_start is None:
+            return None
+        return self.waited_since_start - WAIT_PER_SLICE_SECONDS * self.slices_since_start
 
 
 class KeepalivedFacts(PartialFacts):

@@ -7,9 +7,12 @@ other than the host's are only read if the filter has dropped a packet there (IP
 import re
 from collections.abc import Sequence
 
+from pydantic import computed_field
+
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
+from bot.probes._shared.derived import DerivedFacts
 from bot.probes._shared.text import require_evidence, require_tools, split_by_namespace
 from bot.probes.routes import RoutesFacts, Routing
 
@@ -27,7 +30,7 @@ class AsymmetricSender(Facts):
     """The interface of the route back to it."""
 
 
-class ReversePathFilter(Facts):
+class ReversePathFilter(DerivedFacts):
     """net.ipv4.conf.*.rp_filter of one namespace."""
 
     all: int
@@ -43,6 +46,28 @@ class ReversePathFilter(Facts):
     asymmetric: list[AsymmetricSender] = []  # noqa: RUF012 - pydantic copies defaults
     """A sample of the senders that account for most of the drops, from a short capture while packets are being dropped.
     Empty if none was proven, or if the host has no python3."""
+
+    @computed_field
+    @property
+    def strict_uplinks(self) -> list[str]:
+        """Interfaces in strict mode that have an IPv4 default route."""
+        return [name for name in self.strict if name in (self.uplinks or ())]
+
+    @computed_field
+    @property
+    def strict_internal(self) -> list[str]:
+        """The other interfaces in strict mode."""
+        return [name for name in self.strict if name not in (self.uplinks or ())]
+
+    @computed_field
+    @property
+    def dropping_interface(self) -> str:
+        """The interface on which all of `asymmetric` arrive. Without such senders, the only strict interface, if `all`
+        is 0. Otherwise empty."""
+        interfaces = {sender.interface for sender in self.asymmetric}
+        if not interfaces and self.all == 0:
+            interfaces = set(self.strict)
+        return interfaces.pop() if len(interfaces) == 1 else ""
 
 
 class RpFilterFacts(Facts):
