@@ -69,7 +69,7 @@ findings:
         is a refused connection, it takes eleven, or 25 without a pause.
       - >-
         A steady error is reported once it has kept coming for a minute, at least ten times and every 15 s on average.
-        For the HTTP status 502 or 504, it takes five responses, and one in twenty; 12 s are enough if they alternate with
+        For the HTTP status 502 or 504, it takes five responses, and one in fifty; 12 s are enough if they alternate with
         other responses.
       - >-
         Errors that have stopped are a warning only if at least 25 came in one burst since the previous visit. A restart

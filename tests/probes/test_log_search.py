@@ -100,6 +100,12 @@ def test_one_gateway_error_in_ten_requests_counts(awk: str, line: str, per_secon
     assert row.endswith(" HTTP 502")
 
 
+def test_one_gateway_error_in_thirty_requests_counts(awk: str) -> None:
+    rows = search(awk, log_requests(list(range(300)), lambda number, _: number % 30 == 0, REQUEST))
+    [row] = select_findings(rows)
+    assert row.endswith(" HTTP 502")
+
+
 @pytest.mark.parametrize(
     ("failing_ages", "is_reported"),
     [({3, 7, 8, 14, 19}, True), ({3, 5, 7, 9, 11}, False), ({3, 4, 5, 6, 18, 19, 20}, False)],

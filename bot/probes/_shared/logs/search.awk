@@ -94,7 +94,7 @@ function is_steady(k,   seconds, mean_pause, is_whole_log, is_intermittent) {
   is_intermittent = MATCH_KIND[k] == "gateway" && seconds >= 12 && SERIES_RESUMED >= 3 && SERIES_PAUSE <= 20
   if (!is_whole_log && !is_intermittent && (seconds < 60 || 2 * SERIES_PAUSE > seconds)) return 0
   if (MATCH_AGE[k] > 2 + 4 * mean_pause) return 0
-  if (MATCH_KIND[k] == "gateway") return 20 * SERIES_COUNT >= count_lines_since(SERIES_AGE)
+  if (MATCH_KIND[k] == "gateway") return 50 * SERIES_COUNT >= count_lines_since(SERIES_AGE)
   # An agent whose server was retired retries about twice a minute, forever.
   return SERIES_COUNT >= 10 && mean_pause <= 15
 }
