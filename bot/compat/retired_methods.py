@@ -28,7 +28,32 @@ def _from_schema(schema: Any) -> Any:
     return import_module("bot.core.cel.expression").VariableTypes(schema, schema.types)
 
 
+async def _answer_query(self: Any, command: Any, actor: Any) -> Any:
+    if command.word == "history":  # its handler also posts a chart
+        return await self.show_history(command.target, actor, command.rest)
+    slack = import_module("bot.compat.retired_slack")
+    return await slack.answer_directly(command, slack.origin_of(actor), queries=self)
+
+
+async def _refuse_guest(self: Any, command: Any, actor: Any) -> Any:
+    access = import_module("bot.adapters.slack.inbound.access")
+    return await access.refuse_guest(self.controls.directory, command, actor)
+
+
+async def _answer_change_command(self: Any, origin: Any, command: Any) -> Any:
+    return await import_module("bot.compat.retired_slack").answer_directly(command, origin, changes=self)
+
+
+async def _execute(self: Any, command: Any, actor: Any, channel: str = "") -> Any:
+    slack = import_module("bot.compat.retired_slack")
+    return await slack.answer_directly(command, slack.origin_of(actor, channel), controls=self)
+
+
 _METHODS: tuple[tuple[str, str, str, object], ...] = (
+    ("bot.adapters.slack.inbound.change_commands", "ChangeCommands", "answer", _answer_change_command),
+    ("bot.adapters.slack.inbound.queries", "QueryCommands", "answer", _answer_query),
+    ("bot.adapters.slack.inbound.queries", "QueryCommands", "refuse_guest", _refuse_guest),
+    ("bot.adapters.slack.inbound.sweep_commands", "SlackSweepCommands", "execute", _execute),
     ("bot.adapters.slack.typed_names", "TypedNames", "is_plain_word", _is_plain_word),
     ("bot.adapters.ssh.credentials", "Credentials", "for_host", _for_host),
     ("bot.core.cel.code_writer", "CodeWriter", "has_loop", _has_loop),

@@ -1,12 +1,17 @@
 """Retired names of the Slack front end. Kept apart from `retired`, because importing Slack's libraries is slow."""
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
+from typing import Any
 
-from bot.adapters.slack.command import CommandWord
+from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.command_spec import Access, JobKind
-from bot.adapters.slack.command_table import COMMANDS
+from bot.adapters.slack.command_table import COMMANDS, inbox_kind
 from bot.adapters.slack.grammar.change_syntax import parse_typed_change
+from bot.adapters.slack.inbound.dispatch import CommandHandlers
+from bot.adapters.slack.inbound.inbox import Job
+from bot.adapters.slack.inbound.request import CommandRequest
+from bot.adapters.slack.outbound.reply_to import RequestOrigin, to_body
 from bot.adapters.slack.typed_changes import TypedChange
 from bot.adapters.slack.typed_names import TypedNames
 from bot.adapters.slack.views.answers import short_answer
@@ -15,7 +20,8 @@ from bot.adapters.slack.views.digest import digest_footer, digest_verdict, split
 from bot.adapters.slack.views.report import build_run_footer
 from bot.adapters.slack.views.verdict import verdict_message
 from bot.core.audit import AuditEntry, collect_names, format_sentence
-from bot.core.people import format_actor
+from bot.core.errors import RequestError
+from bot.core.people import Actor, format_actor
 from bot.core.report.order import sort_worst_first
 from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, Report
 from bot.core.report.verdict import build_verdict
@@ -89,3 +95,18 @@ def list_log_entries(entries: Sequence[AuditEntry]) -> Message:
     names = collect_names(events)
     lines = [format_sentence(event, names, format_actor) for event in events]
     return short_answer("Audit log", *lines, *(f"Checkpoint: {head.seq} {head.hash}" for head in entries[:1]))
+
+
+async def answer_directly(command: Command, origin: RequestOrigin, **services: Any) -> Message:
+    """Answer without the inbox, for the released methods that do so. `services` are fields of `CommandHandlers`."""
+    request = CommandRequest(Job(inbox_kind(command), "", to_body(origin, command)), origin, command)
+    absent_services: dict[str, Any] = dict.fromkeys(field.name for field in fields(CommandHandlers))
+    message = await CommandHandlers(**absent_services | services).handle(request)
+    if message is None:
+        raise RequestError(f"{command.word} posts its own messages, so it needs the inbox")
+    return message
+
+
+def origin_of(actor: Actor, channel: str = "") -> RequestOrigin:
+    team, _, user = actor.id.partition(":")
+    return RequestOrigin(team, user, actor.display, channel)

@@ -3,12 +3,16 @@
 import gc
 from importlib import import_module
 from pathlib import Path
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import create_async_engine
 
+from bot.adapters.slack.command import Command, CommandWord
+from bot.app import SystemClock
 from bot.core.diagnosis.checks import PlainFacts
+from bot.core.people import AccountStatus, Actor
 from tests.fakes import playbooks
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
@@ -65,3 +69,14 @@ def test_retired_methods_are_added_to_their_classes() -> None:
 
 def test_retired_functions_are_found_where_they_were() -> None:
     assert "pending --> approved" in import_module("bot.core.change.approval").transition_diagram().lower()
+
+
+async def test_slack_commands_still_answer_without_the_inbox() -> None:
+    guest = AccountStatus(Actor("slack", "T1:U1"), ineligible_reason="is a guest")
+    directory = Mock(get_requester=AsyncMock(return_value=guest))
+    controls = import_module("bot.adapters.slack.orders").Orders(directory, SystemClock())
+    queries = import_module("bot.adapters.slack.questions").Questions(Mock(), Mock(), Mock(), Mock(), Mock(), controls)
+    assert await controls.carry(Command(CommandWord.SILENCES), guest.actor) == await controls.list_silences()
+    help_command = Command(CommandWord.HELP)
+    assert await queries.answer(help_command, guest.actor) == await queries.show_help(help_command)
+    assert "is a guest" in (await queries.refuse_guest(Command(CommandWord.CHANGES), guest.actor)).text

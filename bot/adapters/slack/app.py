@@ -17,6 +17,7 @@ from bot.adapters.slack.inbound.change_requests import ChangeRequestCommands
 from bot.adapters.slack.inbound.clicks import ClickHandler
 from bot.adapters.slack.inbound.diagnose import DiagnosisCommands
 from bot.adapters.slack.inbound.diff import ReadDiff
+from bot.adapters.slack.inbound.dispatch import CommandHandlers
 from bot.adapters.slack.inbound.inbox import RUN_KINDS, Inbox, Job, JobHandler
 from bot.adapters.slack.inbound.listeners import SlackListeners
 from bot.adapters.slack.inbound.notice_clicks import NoticeClicks
@@ -182,7 +183,7 @@ class SlackFront:
         )
         changes = ChangeCommands(api, operations, store, directory, self._cards, catalog, clock)
         change_requests = ChangeRequestCommands(api, operations, store, directory, self._cards, catalog)
-        replies = Replies(
+        command_handlers = CommandHandlers(
             api,
             self._queries,
             changes,
@@ -194,6 +195,7 @@ class SlackFront:
             change_requests,
             self._tuning.docs_url,
         )
+        replies = Replies(api, directory, self._queries, command_handlers)
         handlers: dict[str, JobHandler] = {
             **{kind.value: replies.dispatch for kind in JobKind},
             "targets": change_requests.list_targets,

@@ -1,27 +1,18 @@
 """Defines an entry of the command table."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from dataclasses import dataclass
 from enum import Enum, StrEnum
-from typing import TYPE_CHECKING
 
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.phrasing.sentence import Sentence
 from bot.adapters.slack.typed_names import TypedNames
 
-if TYPE_CHECKING:  # the handlers build views, and the help view reads the table
-    from bot.adapters.slack.inbound.dispatch import CommandRequest
-    from bot.adapters.slack.inbound.replies import Replies
-    from bot.adapters.slack.views.blocks import Message
-
-Handler = Callable[["Replies", "CommandRequest"], Awaitable["Message | None"]]
-"""Carries out a command. It returns the answer, or None if it has posted its own messages."""
-
 
 class Access(Enum):
     """The access level that a command requires.
 
-    The dispatcher enforces MEMBER. For the higher levels, the handler passes the user to the engine, which enforces
+    `inbound.access` enforces MEMBER. For the higher levels, the handler passes the user to the engine, which enforces
     them for every front end and logs a refusal. A test checks each command against its level.
     """
 
@@ -85,7 +76,6 @@ class CommandSpec:
     For a strict command, they only choose the usage to show when a request is not understood.
     """
     access: Access
-    handler: Handler
     kind: JobKind = JobKind.QUERY
     aliases: tuple[str, ...] = ()
     terminal: str = ""

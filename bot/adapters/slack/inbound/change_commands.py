@@ -9,7 +9,6 @@ import structlog
 from bot.adapters.slack.command import Command
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.grammar.slots import CHANGE_ID
-from bot.adapters.slack.inbound.dispatch import answer_directly
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.reply_to import RequestOrigin
@@ -57,9 +56,6 @@ class ChangeCommands:
     cards: ChangeCards
     catalog: Catalog
     clock: Clock
-
-    async def answer(self, origin: RequestOrigin, command: Command) -> Message:
-        return await answer_directly(command, origin, changes=self)
 
     async def roll_back(self, origin: RequestOrigin, command: Command) -> Message:
         """Offer the changes that can be rolled back. Their buttons put a change's id into `rest`."""

@@ -1,61 +1,130 @@
-"""Calls the handler that the command table has for a command."""
+"""Calls the handler of each command."""
 
+from collections.abc import Awaitable
 from dataclasses import dataclass
-from types import SimpleNamespace
-from typing import TYPE_CHECKING, Self, cast
+from typing import assert_never
 
 import structlog
 
-from bot.adapters.slack.command import Command
-from bot.adapters.slack.command_table import find_spec, inbox_kind
-from bot.adapters.slack.inbound.inbox import Job
-from bot.adapters.slack.outbound.reply_to import RequestOrigin, from_body, to_body
+from bot.adapters.slack.command import CommandWord
+from bot.adapters.slack.inbound.change_commands import ChangeCommands
+from bot.adapters.slack.inbound.change_requests import ChangeRequestCommands
+from bot.adapters.slack.inbound.diagnose import DiagnosisCommands
+from bot.adapters.slack.inbound.diff import ReadDiff, answer_diff
+from bot.adapters.slack.inbound.queries import QueryCommands
+from bot.adapters.slack.inbound.request import CommandRequest
+from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
+from bot.adapters.slack.inbound.thread_subject import answer_with_evidence
+from bot.adapters.slack.inbound.timeline import TimelineCommand
+from bot.adapters.slack.outbound.api import SlackApi
+from bot.adapters.slack.outbound.history_picture import HistoryPictures
+from bot.adapters.slack.outbound.reply_to import send_answer
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import Message
-from bot.core.errors import NetdiagError, RequestError
-from bot.core.people import Actor
+from bot.core.errors import NetdiagError
 from bot.engine.ports.store import StoreUnavailable
-
-if TYPE_CHECKING:
-    from bot.adapters.slack.inbound.replies import Replies
 
 log = structlog.get_logger()
 MAX_ERROR_LINES = 15
 
 
 @dataclass(frozen=True, slots=True)
-class CommandRequest:
-    """A stored command with its origin."""
+class CommandHandlers:
+    """The services that carry out commands."""
 
-    job: Job
-    origin: RequestOrigin
-    command: Command
+    api: SlackApi
+    queries: QueryCommands
+    changes: ChangeCommands
+    controls: SlackSweepCommands
+    timelines: TimelineCommand
+    pictures: HistoryPictures
+    read_diff: ReadDiff | None
+    runs: DiagnosisCommands
+    change_requests: ChangeRequestCommands
+    docs_url: str = ""
 
-    @classmethod
-    def of(cls, job: Job) -> Self:
-        return cls(job, *from_body(job.body))
+    async def handle(self, request: CommandRequest) -> Message | None:
+        """The handler's answer, or the reason why it failed. None if the handler has posted its own messages.
 
+        The caller has checked the user's access.
+        """
+        try:
+            return await self._select_handler(request)
+        except NetdiagError as error:
+            return short_answer("Not done.", *error.lines[:MAX_ERROR_LINES])
+        except StoreUnavailable as error:
+            log.exception("slack.order.undone", word=request.command.word)
+            return short_answer("Not done: the store cannot be read or written.", str(error), "Try again later.")
 
-async def call_handler(bot: "Replies", request: CommandRequest) -> Message | None:
-    """The handler's answer, or the reason why it failed. The caller has checked the user's access."""
-    try:
-        return await find_spec(request.command).handler(bot, request)
-    except NetdiagError as error:
-        return short_answer("Not done.", *error.lines[:MAX_ERROR_LINES])
-    except StoreUnavailable as error:
-        log.exception("slack.order.undone", word=request.command.word)
-        return short_answer("Not done: the store cannot be read or written.", str(error), "Try again later.")
+    def _select_handler(self, request: CommandRequest) -> Awaitable[Message | None]:  # noqa: PLR0912 - a case per command
+        job, origin, command = request.job, request.origin, request.command
+        match command.word:
+            case CommandWord.RUN if command.is_watch:
+                return self.runs.watch(job)
+            case (
+                CommandWord.RUN
+                | CommandWord.AGAIN  # the parser substitutes the thread's command
+                | CommandWord.PATH
+                | CommandWord.SHOW
+                | CommandWord.SOCKETS
+                | CommandWord.QUEUES
+                | CommandWord.SYSCTL
+                | CommandWord.IPVS_TABLE
+                | CommandWord.PODS
+            ):
+                return self.runs.run(job)
+            case CommandWord.TAIL | CommandWord.CONFIG:
+                return self.runs.private_reads.answer(origin, command)
+            case CommandWord.EVIDENCE:
+                return answer_with_evidence(self.queries.store, origin, self.docs_url)
+            case CommandWord.FORM:
+                return self.queries.offer_form(command)
+            case CommandWord.HOSTS:
+                return self.queries.list_hosts(command.target)
+            case CommandWord.PROPOSE:
+                return self.change_requests.propose(job)
+            case CommandWord.APPROVE:
+                return self.changes.link_pending(command.target)
+            case CommandWord.UNDO:
+                return self.changes.roll_back(origin, command)
+            case CommandWord.HALT | CommandWord.RESUME:
+                return self.controls.set_kill_switch(request)
+            case CommandWord.CHANGES:
+                return self.queries.list_changes(command.target)
+            case CommandWord.AUDIT:
+                return self.changes.show_audit_log(origin, command)
+            case CommandWord.DIFF:
+                return answer_diff(self.read_diff, command, origin.actor)
+            case CommandWord.TIMELINE:
+                return self.timelines.show(origin, command, job.key)
+            case CommandWord.HISTORY:
+                return self._show_history(request)
+            case CommandWord.SILENCE:
+                return self.controls.add_silence(request)
+            case CommandWord.SILENCES:
+                return self.controls.list_silences()
+            case CommandWord.EXPECT:
+                return self.controls.add_expected(request)
+            case CommandWord.EXPECTED:
+                return self.controls.list_expected(command.target)
+            case CommandWord.UNSILENCE | CommandWord.UNEXPECT:
+                return self.controls.end_silence(request)
+            case CommandWord.SWEEPS:
+                return self.controls.list_sweeps()
+            case CommandWord.SWEEP:
+                return self.controls.control_sweep(request)
+            case CommandWord.PLAYBOOKS:
+                return self.queries.list_playbooks()
+            case CommandWord.STATUS:
+                return self.queries.show_status(origin.actor)
+            case CommandWord.HELP:
+                return self.queries.show_help(command)
+        assert_never(command.word)
 
-
-async def answer_directly(command: Command, origin: RequestOrigin, **services: object) -> Message:
-    """Answer without the inbox, for the released methods that do so. `services` are attributes of `Replies`."""
-    request = CommandRequest(Job(inbox_kind(command), "", to_body(origin, command)), origin, command)
-    message = await call_handler(cast("Replies", SimpleNamespace(**services)), request)
-    if message is None:
-        raise RequestError(f"{command.word} posts its own messages, so it needs the inbox")
-    return message
-
-
-def origin_of(actor: Actor, channel: str = "") -> RequestOrigin:
-    team, _, user = actor.id.partition(":")
-    return RequestOrigin(team, user, actor.display, channel)
+    async def _show_history(self, request: CommandRequest) -> None:
+        origin = request.origin
+        host = await self.queries.find_one_host(request.command.target)
+        message = await self.queries.show_history(host, origin.actor, request.command.rest)
+        await send_answer(self.api, origin, message, key=f"ask:{request.job.key}")
+        if not request.command.rest:  # the chart covers all findings
+            await self.pictures.show(origin, host, request.job.key)

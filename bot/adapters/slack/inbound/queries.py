@@ -3,10 +3,7 @@
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.command_spec import Access
-from bot.adapters.slack.command_table import find_spec
-from bot.adapters.slack.inbound.dispatch import answer_directly, origin_of
+from bot.adapters.slack.command import Command
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
 from bot.adapters.slack.outbound.audit_anchor import ReadCheckpoint
@@ -62,11 +59,6 @@ class QueryCommands:
     """Returns the open faults that need a manual fix. Raises StoreUnavailable."""
     history: FleetHistory | None = None
 
-    async def answer(self, command: Command, actor: Actor) -> Message:
-        if command.word is CommandWord.HISTORY:  # its handler also posts a chart
-            return await self.show_history(command.target, actor, command.rest)
-        return await answer_directly(command, origin_of(actor), queries=self)
-
     async def show_help(self, command: Command) -> Message:
         if command.rest:
             return answers.list_finding_pages(self.catalog.findings().search(command.rest))
@@ -89,15 +81,6 @@ class QueryCommands:
         if halt_status and await self._find_ineligible_reason(actor):
             halt_status = replace(halt_status, approved=(), pending=())
         return answers.status_message(await self.status(), halt_status)
-
-    async def refuse_guest(self, command: Command, actor: Actor) -> Message | None:
-        if find_spec(command).access is Access.MEMBER:
-            reason = await self._find_ineligible_reason(actor)
-        else:
-            reason = ""
-        if not reason:
-            return None
-        return answers.short_answer("Only members of the workspace can read that.", f"Your account {reason}.")
 
     async def _find_ineligible_reason(self, actor: Actor) -> str:
         """The reason why a user is not a full member, such as "is a guest", or ""."""

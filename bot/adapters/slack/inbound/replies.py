@@ -1,4 +1,4 @@
-"""Carries out the stored commands: checks access, calls the handler from the command table, and sends its answer."""
+"""Carries out the stored commands: checks access, calls the handler, and sends the message that it has rendered."""
 
 from dataclasses import dataclass
 
@@ -8,21 +8,16 @@ from bot.adapters.slack.command import CommandWord
 from bot.adapters.slack.command_spec import JobKind
 from bot.adapters.slack.command_table import find_spec
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
-from bot.adapters.slack.inbound.change_commands import ChangeCommands
-from bot.adapters.slack.inbound.change_requests import ChangeRequestCommands
-from bot.adapters.slack.inbound.diagnose import DiagnosisCommands
-from bot.adapters.slack.inbound.diff import ReadDiff, answer_diff
-from bot.adapters.slack.inbound.dispatch import CommandRequest, call_handler
+from bot.adapters.slack.inbound.access import refuse_guest
+from bot.adapters.slack.inbound.dispatch import CommandHandlers
 from bot.adapters.slack.inbound.inbox import Job
 from bot.adapters.slack.inbound.queries import QueryCommands
-from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
-from bot.adapters.slack.inbound.thread_subject import answer_with_evidence
-from bot.adapters.slack.inbound.timeline import TimelineCommand
+from bot.adapters.slack.inbound.request import CommandRequest
 from bot.adapters.slack.inbound.waiting import QUERY_DELAY, report_wait
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
-from bot.adapters.slack.outbound.history_picture import HistoryPictures
 from bot.adapters.slack.outbound.reply_to import from_body, send_answer
+from bot.adapters.slack.outbound.users import SlackDirectory
 from bot.adapters.slack.views import answers
 from bot.adapters.slack.views.blocks import Message
 from bot.adapters.slack.views.requester import add_requester_line
@@ -33,18 +28,12 @@ _WITHOUT_REQUESTER = (CommandWord.HELP, CommandWord.FORM)
 
 @dataclass(frozen=True, slots=True)
 class Replies:
-    """The services that the handlers in the command table use."""
+    """Runs the jobs that answer a user."""
 
     api: SlackApi
+    directory: SlackDirectory
     queries: QueryCommands
-    changes: ChangeCommands
-    orders: SlackSweepCommands
-    timelines: TimelineCommand
-    pictures: HistoryPictures
-    read_diff: ReadDiff | None
-    runs: DiagnosisCommands
-    change_requests: ChangeRequestCommands
-    docs_url: str = ""
+    handlers: CommandHandlers
 
     async def dispatch(self, job: Job) -> None:
         """Every command passes through here, whether it was typed, clicked or submitted in a form."""
@@ -73,22 +62,8 @@ class Replies:
             await self.publish_home(job)  # the command came from the Home tab
 
     async def _answer(self, request: CommandRequest) -> Message | None:
-        refusal = await self.queries.refuse_guest(request.command, request.origin.actor)
-        return refusal or await call_handler(self, request)
-
-    async def show_diff(self, request: CommandRequest) -> Message:
-        return await answer_diff(self.read_diff, request.command, request.origin.actor)
-
-    async def show_evidence(self, request: CommandRequest) -> Message:
-        return await answer_with_evidence(self.queries.store, request.origin, self.docs_url)
-
-    async def show_history(self, request: CommandRequest) -> None:
-        origin = request.origin
-        host = await self.queries.find_one_host(request.command.target)
-        message = await self.queries.show_history(host, origin.actor, request.command.rest)
-        await send_answer(self.api, origin, message, key=f"ask:{request.job.key}")
-        if not request.command.rest:  # the chart covers all findings
-            await self.pictures.show(origin, host, request.job.key)
+        refusal = await refuse_guest(self.directory, request.command, request.origin.actor)
+        return refusal or await self.handlers.handle(request)
 
     async def send_text(self, job: Job) -> None:
         clarification = job.body.get("back")

@@ -3,9 +3,9 @@
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
 
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.command import CommandWord
 from bot.adapters.slack.grammar.control_syntax import parse_pause
-from bot.adapters.slack.inbound.dispatch import CommandRequest, answer_directly, origin_of
+from bot.adapters.slack.inbound.request import CommandRequest
 from bot.adapters.slack.outbound.users import SlackDirectory
 from bot.adapters.slack.typed_text import unquote_reason
 from bot.adapters.slack.views import expected as expected_view
@@ -19,7 +19,7 @@ from bot.core.faults import silence
 from bot.core.faults.silence import Silence
 from bot.core.hosts.host import Inventory
 from bot.core.hosts.selector import select_hosts, selector_includes
-from bot.core.people import AccountStatus, Actor
+from bot.core.people import AccountStatus
 from bot.core.text import sanitize_text
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import Operations, SilenceOperations, SweepList, SweepOperations
@@ -39,9 +39,6 @@ class SlackSweepCommands:
     name: str = "/netdiag"
     on_halt_change: Callable[[str], Awaitable[None]] | None = None
     read_inventory: Callable[[], Inventory] = lambda: Inventory(hosts={})
-
-    async def execute(self, command: Command, actor: Actor, channel: str = "") -> Message:
-        return await answer_directly(command, origin_of(actor, channel), orders=self)
 
     async def read_sweeps(self) -> SweepList:
         """All sweeps. Raises StoreUnavailable."""

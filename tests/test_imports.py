@@ -1,0 +1,47 @@
+"""What the contracts in pyproject.toml cannot say about imports: that they have no cycle, and when they happen."""
+
+import graphlib
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import grimp
+import pytest
+
+from netdiag_demo.fleet.replay import RECORDINGS
+
+LOADED_ON_FIRST_USE = {
+    "bot.engine.path",
+    "bot.engine.sweep",
+    "bot.engine.show",
+    # A diagnosis proposes changes, so it loads that part of `engine.change`.
+    *(f"bot.engine.change.{name}" for name in ("apply", "reconcile", "request", "revert", "rollout", "worker")),
+}
+RUN_AND_LIST_MODULES = """
+import atexit, sys, netdiag_launcher
+atexit.register(lambda: print(*sys.modules))
+netdiag_launcher.main()
+"""
+
+
+def test_no_modules_import_each_other_in_a_cycle() -> None:
+    """Imports inside functions and under `TYPE_CHECKING` count too."""
+    graph = grimp.build_graph("bot", cache_dir=None)
+    imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
+    try:
+        graphlib.TopologicalSorter(imports).prepare()
+    except graphlib.CycleError as error:
+        pytest.fail(" is imported by ".join(error.args[1]))
+
+
+@pytest.mark.integration
+def test_a_healthy_diagnosis_loads_no_other_feature(tmp_path: Path) -> None:
+    recording = RECORDINGS / "node-1.yaml"
+    hosts = f"hosts: {{web: {{address: 198.18.1.11, transport: replay, recording: {recording}}}}}\n"
+    (tmp_path / "hosts.yaml").write_text(hosts)
+    environment = {**os.environ, "NETDIAG_INVENTORY": str(tmp_path), "NETDIAG_STATE": str(tmp_path / "state")}
+    command = [sys.executable, "-c", RUN_AND_LIST_MODULES, "diagnose", "web"]
+    modules = set(subprocess.check_output(command, env=environment, text=True).splitlines()[-1].split())
+    assert "bot.engine.operations" in modules
+    assert not modules & LOADED_ON_FIRST_USE
