@@ -71,16 +71,19 @@ function count_unix_peers(   file, busiest, socket, other, peer, name) {
 }
 
 # Adds sockets with the same description, which is "STATE,TYPE,PEER" or empty, to the counts of a process.
-function count_sockets(directory, description, count,   field) {
+function count_sockets(directory, description, count,   field, state, type, peer) {
   sockets[directory] += count
   if (!split(description, field, ",")) {
     unlisted[directory] += count
     return
   }
-  if (field[1] == "08") close_wait[directory] += count
-  if (is_listen_state(field[1])) listening[directory] += count
-  by_type[directory, field[2]] += count
-  if (field[3] != "") by_peer[directory, field[2] " " field[3]] += count
+  state = field[1]
+  type = field[2]
+  peer = field[3]
+  if (state == "08") close_wait[directory] += count
+  if (is_listen_state(state)) listening[directory] += count
+  by_type[directory, type] += count
+  if (peer != "") by_peer[directory, type " " peer] += count
 }
 
 !in_tables {

@@ -10,13 +10,15 @@ function read_sockstat(file) {
 
 # Returns "<PORT<ADDRESS" for an inbound connection, ">ADDRESS:PORT" for an outbound one, or "". All are hexadecimal.
 # The kernel lists the listeners first.
-function describe_peer(is_tcp,   port) {
-  port = substr($2, length($2) - 3)
-  if ($3 ~ /:0000$/) {
+function describe_peer(is_tcp,   local_end, peer_end, port) {
+  local_end = $2
+  peer_end = $3
+  port = substr(local_end, length(local_end) - 3)
+  if (peer_end ~ /:0000$/) {
     if (is_tcp) is_listening[port] = 1
     return ""
   }
-  return is_tcp && port in is_listening ? "<" port "<" substr($3, 1, length($3) - 5) : ">" $3
+  return is_tcp && port in is_listening ? "<" port "<" substr(peer_end, 1, length(peer_end) - 5) : ">" peer_end
 }
 
 # Prints one table, unless it is known to be empty: the kernel would still walk the hash table of the whole machine.

@@ -1,6 +1,6 @@
 # Groups the failing connections in the output of `ss -tanoie` by kind, direction, peer and port.
 #
-# The columns are the state ($1), Recv-Q ($2), Send-Q ($3), the local endpoint ($4) and the peer's ($5).
+# classify_socket names the columns of the current socket, which the other functions then use.
 
 # Returns the value of NAME:NUMBER in the current row, or 0.
 function field(name,   at) {
@@ -28,12 +28,12 @@ function address(endpoint) {
   return endpoint
 }
 
-# Returns whether a connection leaves the namespace.
-function is_remote(peer_end, local_end) { return address(peer_end) != address(local_end) && peer_end !~ /^127[.]/ }
+# Returns whether the current connection leaves the namespace.
+function is_remote() { return address(peer_end) != address(local_end) && peer_end !~ /^127[.]/ }
 
 # Counts the current connection in its group.
 function add_to_group(kind, seconds, idle,   key) {
-  key = kind " " inbound " " (kind == "waiting" ? "-" : address($5)) " " port(inbound ? $4 : $5)
+  key = kind " " inbound " " (kind == "waiting" ? "-" : address(peer_end)) " " port(inbound ? local_end : peer_end)
   if (!count[key]++) {
     keys[++groups] = key
     longest[key] = -1
@@ -41,15 +41,14 @@ function add_to_group(kind, seconds, idle,   key) {
   }
   if (seconds > longest[key]) {
     longest[key] = seconds
-    local[key] = address($4)
+    local[key] = address(local_end)
   }
   if (idle < least_idle[key]) least_idle[key] = idle
   if (pid) owner[key] = pid
 }
 
 # Counts the socket in `row` as a listener, a failing connection or a limited transfer.
-function classify_socket(   tries, rto, first_rto, k, stalled, holder_count, holders, socket_state, receive_queue,
-    send_queue, local_end, peer_end) {
+function classify_socket(   tries, rto, first_rto, k, stalled, holder_count, holders, socket_state, send_queue) {
   $0 = row
   socket_state = $1
   receive_queue = $2
@@ -99,7 +98,7 @@ function classify_socket(   tries, rto, first_rto, k, stalled, holder_count, hol
     }
   }
   # parallel streams share a link, so a process's rate is that of all its connections
-  if (pid && is_remote(peer_end, local_end)) {
+  if (pid && is_remote()) {
     process_bytes[pid, 1] += field("bytes_acked")
     process_bytes[pid, 0] += field("bytes_received")
   }
@@ -125,15 +124,15 @@ function classify_socket(   tries, rto, first_rto, k, stalled, holder_count, hol
 
 # Finds the bulk transfer whose own packets wait longest in a queue.
 function time_connection(   peer, delay, sending) {
-  peer = address($5)
-  if (!is_remote($5, $4)) return
+  peer = address(peer_end)
+  if (!is_remote()) return
   if (timed < 5000) {
     timed_peer[++timed] = peer
     timed_rtt[timed] = field("rtt")
     timed_min_rtt[timed] = field("minrtt")
   }
   sending = field("unacked") >= 10 && field("bytes_acked") > 1000000
-  if (!sending && (field("bytes_received") <= 1000000 || field("lastrcv") > 200 || $2 > 32768)) return
+  if (!sending && (field("bytes_received") <= 1000000 || field("lastrcv") > 200 || receive_queue > 32768)) return
   delay = field(sending ? "rtt" : "rcv_rtt") - field("minrtt")
   if (delay < 100 || delay < field("minrtt") || delay <= queue_delay) return
   queue_delay = delay
@@ -141,7 +140,7 @@ function time_connection(   peer, delay, sending) {
   queue_owner = pid
   queue_sending = sending
   queue_bytes = field(sending ? "bytes_acked" : "bytes_received")
-  queue_port = port(inbound ? $4 : $5)
+  queue_port = port(inbound ? local_end : peer_end)
 }
 
 # Prints the most delayed transfer, with the number of connections to other peers and of those delayed too.
@@ -178,9 +177,8 @@ function count_idle(local_port, peer) {
 # Prints the current connection as a transfer that a window or buffer limits.
 function transfer(limit, bytes, window) {
   transfers++
-  printf "transfer %s %d %s %d %s %d %.0f %.0f %.1f %d %d\n", limit, inbound, address($5), port($5), address($4),
-    port($4), \
-    bytes, window, field("rtt"), / wscale:/, pid
+  printf "transfer %s %d %s %d %s %d %.0f %.0f %.1f %d %d\n", limit, inbound, address(peer_end), port(peer_end),
+    address(local_end), port(local_end), bytes, window, field("rtt"), / wscale:/, pid
 }
 # A row continues on a second line.
 !/^[A-Z][A-Z][A-Z][A-Z0-9-][A-Z0-9-]+ +[0-9]+ +[0-9]+ +[^ ]+:[0-9]+ +[^ ]+:[0-9*]/ {
@@ -219,9 +217,12 @@ END {
       if (key == "" || count[keys[k]] > count[key]) key = keys[k]
     }
     split(key, part, " ")
-    if (part[1] == "waiting" && accepted[part[4]] && !(part[4] in has_clients)) print "deserted", part[4]
+    group_kind = part[1]
+    inbound = part[2]
+    group_port = part[4]
+    if (group_kind == "waiting" && accepted[group_port] && !(group_port in has_clients)) print "deserted", group_port
     printf "group %s %s %d %.1f %.1f %d %d\n", key, local[key], count[key], longest[key], \
-      (least_idle[key] > 0 ? least_idle[key] : 0), (part[2] ? accepted[part[4]] : 0), owner[key]
+      (least_idle[key] > 0 ? least_idle[key] : 0), (inbound ? accepted[group_port] : 0), owner[key]
     count[key] = 0
   }
 }

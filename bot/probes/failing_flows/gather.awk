@@ -105,15 +105,18 @@ function failing_flows_counters(i,   snmp, netstat_path, snmp6, timeouts, handsh
 
 # Prints "uses ADDRESS:PORT" from a TCP table.
 # The servers with an established or recently closed connection. Ports from 32768 up belong to clients.
-function failing_flows_list_used(path,   line, word, rows, listens, seen) {
+function failing_flows_list_used(path,   line, word, rows, listens, seen, local_port, peer_end, state) {
   while (rows++ < FAILING_FLOWS_MAX_ROWS && (getline line <path) > 0) {
     if (line !~ / 0A [0-9A-F]+:|:[0-7][0-9A-F][0-9A-F][0-9A-F] 0[16] /) continue
     split(line, word)
-    sub(/.*:/, "", word[2])
-    if (is_listen_state(word[4])) {
-      listens[word[2]] = 1
-    } else if (!(word[2] in listens) && !seen[word[3]]++ && failing_flows_used++ < FAILING_FLOWS_MAX_USED) {
-      say("uses " word[3])
+    local_port = word[2]
+    peer_end = word[3]
+    state = word[4]
+    sub(/.*:/, "", local_port)
+    if (is_listen_state(state)) {
+      listens[local_port] = 1
+    } else if (!(local_port in listens) && !seen[peer_end]++ && failing_flows_used++ < FAILING_FLOWS_MAX_USED) {
+      say("uses " peer_end)
     }
   }
   close(path)
@@ -130,11 +133,12 @@ function failing_flows_has_query(i,   k, path, line, rows, found) {
 }
 
 # Returns whether a connection is waiting in an accept queue.
-function failing_flows_has_queue(i,   k, count, listeners, word) {
+function failing_flows_has_queue(i,   k, count, listeners, word, queues) {
   for (k = 0; k < 2; k++) {
     for (count = read_tcp_listeners(net(i, k ? "tcp6" : "tcp"), 2000, listeners); count > 0; count--) {
       split(listeners[count], word)
-      if (word[5] !~ /:0+$/) return 1
+      queues = word[5]
+      if (queues !~ /:0+$/) return 1
     }
   }
   return 0

@@ -13,12 +13,17 @@ NF > 1 && !/^ipv[46] / { print "conntrack: unrecognized output" >"/dev/stderr" }
   # Items 1 to 4 are the original src, dst, sport and dport, and 5 to 8 are those of the reply.
   protocol = $3
   seconds_left = $5
-  key = protocol " " tuple[2] " " tuple[4]
+  client = tuple[1]
+  server = tuple[2]
+  server_port = tuple[4]
+  replier = tuple[5]
+  replier_port = tuple[7]
+  key = protocol " " server " " server_port
   age = (protocol == "tcp" ? tcp_timeout : udp_timeout) - seconds_left
   if (age > longest[key]) longest[key] = age
   if (age > 3) next
   recent[key]++
-  if (age >= 2) example[key] = tuple[1] " " (tuple[5] != tuple[2] || tuple[7] != tuple[4])
+  if (age >= 2) example[key] = client " " (replier != server || replier_port != server_port)
 }
 END {
   for (key in example) {

@@ -22,12 +22,16 @@ $1 == "line" {
   # line TABLE KEEPALIVED NUMBER KEYWORD ADDRESS PORT
   gsub(/[{}]/, " ")
   pid = $2
-  if ($5 == "virtual_server") {
-    service_port = $6 ~ /[.:]/ && $7 ~ /^[0-9]+$/ ? $7 : ""
+  keyword = $5
+  address = $6
+  given_port = $7
+  if (keyword == "virtual_server") {
+    service_port = address ~ /[.:]/ && given_port ~ /^[0-9]+$/ ? given_port : ""
     service = service_port == "" ? pid : pid " " sprintf("%04X", service_port)
     is_wanted = !(pid in has_services) || empty_count[service] > 0
   }
-  port = $7 == "" ? service_port : $7
-  if ($5 != "real_server" || !is_wanted || $6 !~ /^([0-9.]+|[0-9a-fA-F.]*:[0-9a-fA-F:.]+)$/ || port !~ /^[0-9]+$/) next
-  if (!seen[pid, $6, port]++ && printed++ < most) print pid, $6, port
+  port = given_port == "" ? service_port : given_port
+  if (keyword != "real_server" || !is_wanted) next
+  if (address !~ /^([0-9.]+|[0-9a-fA-F.]*:[0-9a-fA-F:.]+)$/ || port !~ /^[0-9]+$/) next
+  if (!seen[pid, address, port]++ && printed++ < most) print pid, address, port
 }

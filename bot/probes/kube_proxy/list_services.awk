@@ -87,13 +87,16 @@ function is_flushed(chain) {
 
 # Prints the listeners of a TCP table, and stores its connections in PEERS. Listeners come first, so the limit cuts off
 # only connections.
-function read_sockets(path,   line, word, rows) {
+function read_sockets(path,   line, word, rows, local_end, peer_end, state) {
   while ((getline line <path) > 0 && rows++ < 3000 && split(line, word)) {
-    if (is_listen_state(word[4])) {
-      print "listens", word[2]
-      if (sub(/^0+:/, "", word[2])) OPEN[NAMESPACE, word[2]]
+    local_end = word[2]
+    peer_end = word[3]
+    state = word[4]
+    if (is_listen_state(state)) {
+      print "listens", local_end
+      if (sub(/^0+:/, "", local_end)) OPEN[NAMESPACE, local_end]
     }
-    if (word[4] ~ /^0[12]/) PEERS["peer " NAMESPACE " " word[3] " " (word[4] == "02" ? "waiting" : "open")]
+    if (state ~ /^0[12]/) PEERS["peer " NAMESPACE " " peer_end " " (state == "02" ? "waiting" : "open")]
   }
   close(path)
 }
@@ -204,11 +207,13 @@ block ~ /^(service|no-endpoint)-(ips|services|nodeports)$/ && / : / && $1 !~ /^(
   split($2, word, "__")
   key = family "," service_port_of(word[1])
   split(word[2], word, "/")
-  if (family == "ip6") gsub(/\./, ":", word[1])
+  pod_address = word[1]
+  pod_port = word[2]
+  if (family == "ip6") gsub(/\./, ":", pod_address)
   TARGETS[key] = TARGETS[key] " " family "," $2
-  ENDPOINT[family "," $2] = format_endpoint(word[1], word[2])
-  pod_namespace = find_namespace(format_endpoint(word[1], word[2]))
-  if (pod_namespace != "" && !((pod_namespace, sprintf("%04X", word[2])) in OPEN)) SUSPECT[key]
+  ENDPOINT[family "," $2] = format_endpoint(pod_address, pod_port)
+  pod_namespace = find_namespace(format_endpoint(pod_address, pod_port))
+  if (pod_namespace != "" && !((pod_namespace, sprintf("%04X", pod_port)) in OPEN)) SUSPECT[key]
 }
 
 END {

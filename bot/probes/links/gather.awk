@@ -4,7 +4,7 @@
 # the master from `INTERFACE` in the master's uevent file.
 
 # Prints "PATH:LINE" for the interfaces. Requests the NICs for ethtool, and "/rules" to check MSS clamping.
-function links(   directory, path, k, part_count, part, name, entry_name, drivers, masters, requested) {
+function links(   directory, path, k, part_count, part, name, entry_name, drivers, masters, requested, file) {
   directory = "/sys/class/net/"
   for (k = 1; k <= ROWS["/proc/net/dev"]; k++) say("/proc/net/dev:" ROW["/proc/net/dev", k])
   for (path in ROWS) {
@@ -17,15 +17,17 @@ function links(   directory, path, k, part_count, part, name, entry_name, driver
       } else if (part[7] == "uevent") {
         drivers[name] = path
       } else if (entry_name == "device") {
+        # the path is NAME/device/net/NAME/FILE
         if (part[8] != name) continue
-        if (part[9] ~ /^upper_/) {
+        file = part[9]
+        if (file ~ /^upper_/) {
           for (k = 1; k <= ROWS[path]; k++) {
-            if (ROW[path, k] == "DEVTYPE=vxlan") say(directory substr(part[9], 7) "/carried_by:" name)
+            if (ROW[path, k] == "DEVTYPE=vxlan") say(directory substr(file, 7) "/carried_by:" name)
           }
           continue
         }
-        for (k = 10; k <= part_count; k++) part[9] = part[9] "/" part[k]
-        say(directory name "/" part[9] ":" ROW[path, 1])
+        for (k = 10; k <= part_count; k++) file = file "/" part[k]
+        say(directory name "/" file ":" ROW[path, 1])
       } else {
         for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
       }

@@ -5,7 +5,7 @@
 
 # Prints a "run" line for each group, and requests the links to read.
 function programs(   k, process_count, pid, word, path, user, key, group_count, group_keys, count, first_start,
-    last_start, lowest_limit, oldest, printed, start_time) {
+    last_start, lowest_limit, oldest, printed, start_time, state, flags, file_limit) {
   path = "/proc/owner"
   for (k = 1; k <= ROWS[path]; k++) {
     split(ROW[path, k], word)
@@ -14,9 +14,11 @@ function programs(   k, process_count, pid, word, path, user, key, group_count, 
   process_count = processes()
   for (k = 1; k <= process_count; k++) {
     pid = PROC[k]
-    # skip zombies and kernel threads (PF_KTHREAD)
-    if (!(pid in user) || split(AFTER[pid], word) < 20 || word[1] ~ /[ZX]/ || int(word[7] / 2097152) % 2) continue
+    if (!(pid in user) || split(AFTER[pid], word) < 20) continue
+    state = word[1]
+    flags = word[7]
     start_time = word[20]
+    if (state ~ /[ZX]/ || int(flags / 2097152) % 2) continue # a zombie or a kernel thread (PF_KTHREAD)
     key = user[pid] "\t" programs_cgroup("/proc/" pid "/cgroup") "\t" NAME[pid]
     if (!(key in count)) {
       group_keys[++group_count] = key
@@ -31,7 +33,8 @@ function programs(   k, process_count, pid, word, path, user, key, group_count, 
     if (start_time + 0 > last_start[key] + 0) last_start[key] = start_time
     path = "/proc/" pid "/limits"
     if (split(ROW[path, 1], word) < 5) continue
-    if (!(key in lowest_limit) || word[4] + 0 < lowest_limit[key] + 0) lowest_limit[key] = word[4] + 0
+    file_limit = word[4] + 0
+    if (!(key in lowest_limit) || file_limit < lowest_limit[key] + 0) lowest_limit[key] = file_limit
   }
   say("programs " group_count + 0)
   programs_users(group_keys, group_count)
@@ -48,16 +51,16 @@ function programs(   k, process_count, pid, word, path, user, key, group_count, 
 }
 
 # Prints "user UID NAME" for the users of the groups.
-function programs_users(group_keys, group_count,   k, line, word, uid) {
+function programs_users(group_keys, group_count,   k, line, word, uid, user_id) {
   for (k = 1; k <= group_count; k++) {
     split(group_keys[k], word, "\t")
     uid[word[1]] = 1
   }
   while ((getline line <"/etc/passwd") > 0) {
-    if (split(line, word, ":") > 3 && word[3] in uid) {
-      say("user " word[3] " " word[1])
-      delete uid[word[3]]
-    }
+    if (split(line, word, ":") < 4) continue
+    user_id = word[3]
+    if (user_id in uid) say("user " user_id " " word[1])
+    delete uid[user_id]
   }
   close("/etc/passwd")
 }

@@ -13,32 +13,42 @@ function routes(   i, gateways) {
 }
 
 # Prints a table's selected routes, and returns whether it has a default gateway.
-function routes_print_ipv4(path,   read_status, line, word, seen, gateway) {
+function routes_print_ipv4(path,   read_status, line, word, seen, has_gateway, link, destination, gateway, flags,
+    metric, mask, mtu) {
   while ((read_status = (getline line <path)) > 0) {
     split(line, word)
-    # The columns are Iface, Destination, Gateway, Flags (0x0200 is RTF_REJECT), RefCnt, Use, Metric, Mask and MTU.
-    if (word[1] == "Iface") continue
-    if (word[2] == "00000000" && word[3] != "00000000") gateway = 1
-    if (is_default_route(word) || word[4] ~ /^0[2367ABEFabef]..$/) {
-      say(path ":" word[1] " " word[2] " " word[3] " " word[4] " " word[7] " " word[8] " " word[9])
-    } else if (!(word[1] in seen)) {
-      say(path ":" word[1])
+    link = word[1]
+    destination = word[2]
+    gateway = word[3]
+    flags = word[4] # 0x0200 is RTF_REJECT
+    metric = word[7]
+    mask = word[8]
+    mtu = word[9]
+    if (link == "Iface") continue
+    if (destination == "00000000" && gateway != "00000000") has_gateway = 1
+    if (is_default_route(word) || flags ~ /^0[2367ABEFabef]..$/) {
+      say(path ":" link " " destination " " gateway " " flags " " metric " " mask " " mtu)
+    } else if (!(link in seen)) {
+      say(path ":" link)
     }
-    seen[word[1]] = 1
+    seen[link] = 1
   }
   close(path)
   if (!read_status) say(path ":Iface")
-  return gateway
+  return has_gateway
 }
 
 # Prints a table's default routes and interfaces. Ignores link-local and multicast routes, which every interface has.
-function routes_print_ipv6(path,   line, word, seen) {
+function routes_print_ipv6(path,   line, word, seen, next_hop, metric, flags, link) {
   while ((getline line <path) > 0) {
-    if (line !~ /^f[ef]/ && split(line, word) && word[10] != "lo") {
-      # These columns are the interface, next hop, metric and flags.
-      if (is_default_route(word)) say(path ":" word[10] " " word[5] " " word[6] " " word[9])
-      else if (!seen[word[10]]++) say(path ":" word[10])
-    }
+    if (line ~ /^f[ef]/ || !split(line, word)) continue
+    next_hop = word[5]
+    metric = word[6]
+    flags = word[9]
+    link = word[10]
+    if (link == "lo") continue
+    if (is_default_route(word)) say(path ":" link " " next_hop " " metric " " flags)
+    else if (!seen[link]++) say(path ":" link)
   }
   close(path)
 }

@@ -26,43 +26,58 @@ function silent_peers(   i, path, open, timeout_count, known) {
 }
 
 # Groups a TCP table's retransmitting sockets, and returns the number of open ones read.
-function silent_peers_read_table(i, name, is_large,   path, command, line, read_status, word, part, tries,
-    listening_ports, open, key, age, is_inbound, port_at, server_end) {
+function silent_peers_read_table(i, name, is_large,   path, command, line, read_status, word, local_end, state,
+    local_port, listening_ports, open) {
   path = net(i, name) # on a long table, grep selects the same rows much faster
   command = "grep -sE ' 0(A [0-9A-F]+:[0-9A-F]+|[128] [0-9A-F]+:[0-9A-F]+ 0[14]:[0-9A-F]+) ' " path
   while ((read_status = is_large ? (command | getline line) : (getline line <path)) > 0) {
     split(line, word)
-    if (is_listen_state(word[4])) listening_ports[substr(word[2], length(word[2]) - 3)] = 1
+    local_end = word[2]
+    state = word[4]
+    local_port = substr(local_end, length(local_end) - 3)
+    if (is_listen_state(state)) listening_ports[local_port] = 1
     if (line ~ / 0[18] [0-9A-F]+:[0-9A-F]+ /) open++
-    if (line !~ / 0[128] [0-9A-F]+:[0-9A-F]+ 0[14]:/) continue
-    split(word[6], part, ":")
-    tries = part[1] == "01" ? parse_table_number(word[7]) : word[9] + 0
-    if (!tries) continue
-    age = silent_peers_age(part[1], tries, word[13], parse_table_number(part[2]))
-    is_inbound = substr(word[2], length(word[2]) - 3) in listening_ports
-    port_at = length(word[3]) - 3
-    server_end = is_inbound ? word[2] : word[3]
-    key = ID[i] " " substr(word[3], 1, port_at - 2) " " substr(server_end, length(server_end) - 3) " " is_inbound
-    if (!(key in silent_peers_age_of)) {
-      silent_peers_key[++silent_peers_keys] = key
-      silent_peers_age_of[key] = -1
-    }
-    if (word[4] == "02") {
-      silent_peers_connects[key]++
-    } else {
-      silent_peers_open[key]++
-      split(word[5], part, ":")
-      silent_peers_bytes[key] += parse_table_number(part[1])
-    }
-    if (age > silent_peers_age_of[key]) {
-      silent_peers_age_of[key] = age
-      silent_peers_tries[key] = tries
-      silent_peers_local[key] = word[2]
-    }
+    if (line ~ / 0[128] [0-9A-F]+:[0-9A-F]+ 0[14]:/) silent_peers_add(i, word, local_port in listening_ports)
   }
   close(is_large ? command : path)
   if (read_status < 0 && (getline line <net(i, "snmp")) > 0) say("barred " ID[i]) # the namespace still exists
   return open + 0
+}
+
+# Adds the row in `word` to the group "NAMESPACE PEER SERVER_PORT IS_INBOUND", if its socket has retried.
+function silent_peers_add(i, word, is_inbound,   local_end, peer_end, state, part, send_queue, timer, remaining,
+    retransmits, probes, rto, tries, age, server_end, key) {
+  local_end = word[2]
+  peer_end = word[3]
+  state = word[4]
+  split(word[5], part, ":")
+  send_queue = part[1]
+  split(word[6], part, ":")
+  timer = part[1]
+  remaining = part[2]
+  retransmits = word[7]
+  probes = word[9]
+  rto = word[13]
+  tries = timer == "01" ? parse_table_number(retransmits) : probes + 0
+  if (!tries) return
+  age = silent_peers_age(timer, tries, rto, parse_table_number(remaining))
+  server_end = is_inbound ? local_end : peer_end
+  key = ID[i] " " substr(peer_end, 1, length(peer_end) - 5) " " substr(server_end, length(server_end) - 3) " " is_inbound
+  if (!(key in silent_peers_age_of)) {
+    silent_peers_key[++silent_peers_keys] = key
+    silent_peers_age_of[key] = -1
+  }
+  if (state == "02") {
+    silent_peers_connects[key]++
+  } else {
+    silent_peers_open[key]++
+    silent_peers_bytes[key] += parse_table_number(send_queue)
+  }
+  if (age > silent_peers_age_of[key]) {
+    silent_peers_age_of[key] = age
+    silent_peers_tries[key] = tries
+    silent_peers_local[key] = local_end
+  }
 }
 
 # Returns a lower bound of the time since the first transmission.
@@ -81,7 +96,7 @@ function silent_peers_age(timer, tries, rto, remaining,   retry_delay, k, age) {
 }
 
 # Prints the groups of clients (1) or of servers (0).
-function silent_peers_print(clients,   k, key, word, local_end) {
+function silent_peers_print(clients,   k, key, part, netns_id, peer, server_port, local_address, local_port) {
   for (k = 1; k <= silent_peers_keys; k++) {
     key = silent_peers_key[k]
     if (substr(key, length(key)) != clients) continue
@@ -89,11 +104,15 @@ function silent_peers_print(clients,   k, key, word, local_end) {
       silent_peers_more++
       continue
     }
-    split(key, word, " ")
-    split(silent_peers_local[key], local_end, ":")
-    say(sprintf("peer %s %s %d %d %d %d %.0f %d %.0f %s %d", word[1], parse_table_address(word[2]), \
-      parse_table_number(word[3]), clients, silent_peers_open[key], silent_peers_connects[key], silent_peers_bytes[key], \
-      silent_peers_tries[key], silent_peers_age_of[key], parse_table_address(local_end[1]),
-      parse_table_number(local_end[2])))
+    split(key, part, " ")
+    netns_id = part[1]
+    peer = parse_table_address(part[2])
+    server_port = parse_table_number(part[3])
+    split(silent_peers_local[key], part, ":")
+    local_address = parse_table_address(part[1])
+    local_port = parse_table_number(part[2])
+    say(sprintf("peer %s %s %d %d %d %d %.0f %d %.0f %s %d", netns_id, peer, server_port, clients,
+      silent_peers_open[key], silent_peers_connects[key], silent_peers_bytes[key], silent_peers_tries[key],
+      silent_peers_age_of[key], local_address, local_port))
   }
 }

@@ -23,8 +23,13 @@
     if (socket_count > shown) print "more", id, socket_count - shown
   }
   # Prints the socket in `row` if it has retransmitted.
-  function print_socket(   retransmitted, total, part, mss, mtu, sent_full_segments) {
+  function print_socket(   retransmitted, total, part, mss, mtu, sent_full_segments, state, send_queue, local_end,
+      peer_end) {
     $0 = row
+    state = $1
+    send_queue = $3
+    local_end = $4
+    peer_end = $5
     retransmitted = 0
     if (match($0, /timer:\(on,[^,]*,[0-9]+\)/)) {
       retransmitted = substr($0, RSTART, RLENGTH)
@@ -40,9 +45,10 @@
     mss = field("mss")
     mtu = field("pmtu")
     # The IP and TCP headers take 40 bytes, or 60 with IPv6, and timestamps another 12.
-    if (!mtu && mss) mtu = mss + ($5 ~ /^[0-9.]+:|::ffff:/ ? 40 : 60) + (/ ts / ? 12 : 0)
+    if (!mtu && mss) mtu = mss + (peer_end ~ /^[0-9.]+:|::ffff:/ ? 40 : 60) + (/ ts / ? 12 : 0)
     # many small responses also add up, so most of the data must have been in full-sized segments
     sent_full_segments = field("bytes_acked") >= 4 * mss &&
       2 * field("bytes_acked") > mss * (field("data_segs_out") - total - field("unacked"))
-    print "row", id, $1, $3, $4, $5, retransmitted, total, mss, mtu, field("sacked"), sent_full_segments
+    print "row", id, state, send_queue, local_end, peer_end, retransmitted, total, mss, mtu, field("sacked"),
+      sent_full_segments
   }

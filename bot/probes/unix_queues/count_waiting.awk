@@ -12,16 +12,20 @@ function centiseconds(   line) {
 }
 
 # Fills `waiting` with the queue lengths in namespace i, by inode. Returns the longest queue.
-function read_table(i, waiting,   file, line, word, name, inodes, count, longest) {
+function read_table(i, waiting,   file, line, word, name, inodes, count, longest, flags, state, inode) {
   file = "/proc/" pid[i] "/net/unix"
   while ((getline line <file) > 0) {
     # The flag 00010000 marks a listener, and state 02 a socket that is connecting.
-    if (line !~ / 00010000 | 02 +0 / || split(line, word) < 8 || word[7] !~ /^[0-9]+$/ || length(word[7]) > 20) continue
+    if (line !~ / 00010000 | 02 +0 / || split(line, word) < 8) continue
+    flags = word[4]
+    state = word[6]
+    inode = word[7]
+    if (inode !~ /^[0-9]+$/ || length(inode) > 20) continue
     name = line
     sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ /, "", name)
-    if (word[4] == "00010000") {
-      inodes[name] = word[7]
-    } else if (word[6] == "02" && word[7] == 0 && ++count[name] > longest) {
+    if (flags == "00010000") {
+      inodes[name] = inode
+    } else if (state == "02" && inode == 0 && ++count[name] > longest) {
       # A connection that was not accepted yet has the path of its listener, and no inode.
       longest = count[name]
     }
@@ -40,19 +44,21 @@ function read_table(i, waiting,   file, line, word, name, inodes, count, longest
 function command_prefix(i) { return id[i] == ENVIRON["NETNS_SELF"] ? "" : "nsenter -t " (pid[i] + 0) " -n " }
 
 # Fills `waiting` with the exact queue lengths. Returns whether ss answered.
-function read_with_ss(i, waiting,   command, line, word, word_count, inode, rows, limits, ended) {
+function read_with_ss(i, waiting,   command, line, word, word_count, inode, rows, limits, ended, queued, backlog) {
   # ss prints names unchanged too, but can leave out those with a line break.
   command = command_prefix(i) "ss -xln not src '*\n*' 2>/dev/null && echo end"
   while ((command | getline line) > 0) {
     if (line == "end") ended = 1
     if ((word_count = split(line, word)) < 7 || word[2] != "LISTEN") continue
+    queued = word[3]
+    backlog = word[4]
     rows++
-    limits += word[4] > 0
+    limits += backlog > 0
     inode = word[word_count - 2]
     named[i, inode] = 1
-    if (word[3] == 0) continue
-    waiting[inode] = word[3] + 0
-    limit[i, inode] = word[4]
+    if (queued == 0) continue
+    waiting[inode] = queued + 0
+    limit[i, inode] = backlog
     sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +/, "", line)
     sub(/ *[0-9]+ +[^ ]+ +[^ ]+ *$/, "", line)
     path[i, inode] = line == "" ? "?" : line
@@ -62,7 +68,7 @@ function read_with_ss(i, waiting,   command, line, word, word_count, inode, rows
 }
 
 # Adds the listeners that ss left out.
-function add_unnamed(i, listed, waiting,   inode, missing, command, line, word) {
+function add_unnamed(i, listed, waiting,   inode, missing, command, line, word, queued, backlog) {
   for (inode in listed) {
     if (listed[inode] >= MIN_WAITING && !((i, inode) in named)) missing = 1
   }
@@ -71,9 +77,11 @@ function add_unnamed(i, listed, waiting,   inode, missing, command, line, word) 
   while ((command | getline line) > 0) {
     split(line, word)
     inode = word[1]
-    if (word[2] == 0 || (i, inode) in named) continue
-    waiting[inode] = word[2] + 0
-    limit[i, inode] = word[3]
+    queued = word[2]
+    backlog = word[3]
+    if (queued == 0 || (i, inode) in named) continue
+    waiting[inode] = queued + 0
+    limit[i, inode] = backlog
     path[i, inode] = "?"
   }
   close(command)
