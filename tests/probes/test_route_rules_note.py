@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.probes.flow_route.rules import describe_policy
+from bot.probes.flow_route.rules import describe_policy, list_rule_targets
 
 DEFAULTS = ["0:\tfrom all lookup local", "32766:\tfrom all lookup main", "32767:\tfrom all lookup default"]
 REPLY = "10.9.0.1 from 10.1.0.2"
@@ -23,3 +23,12 @@ REPLY = "10.9.0.1 from 10.1.0.2"
 def test_the_note_names_the_rules_that_match(rule: str, query: str, table: str | None, note: str) -> None:
     rules = [DEFAULTS[0], *([f"100:\t{rule}"] if rule else []), *DEFAULTS[1:]]
     assert describe_policy(query, rules, table) == (f" (looked up {note})" if note else "")
+
+
+@pytest.mark.parametrize(
+    ("rule", "table", "targets"),
+    [("lookup 5", "5", ["5"]), ("lookup 5", None, ["5", "main"]), ("prohibit", None, ["prohibit"])],
+)
+def test_the_targets_are_those_of_the_rules_that_match(rule: str, table: str | None, targets: list[str]) -> None:
+    assert list_rule_targets(REPLY, [DEFAULTS[0], f"100:\tfrom 10.1.0.2 {rule}", *DEFAULTS[1:]], table) == targets
+    assert list_rule_targets(REPLY, DEFAULTS, table) == []

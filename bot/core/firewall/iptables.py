@@ -81,6 +81,12 @@ def parse_iptables(tool: str, lines: Sequence[str], sets: Mapping[str, IpSet], r
         ruleset.unread.append(f"the table {table} of {tool} is incomplete")
 
 
+def parse_options(text: str) -> tuple[Step, ...]:
+    """Parse a rule without its leading `-A CHAIN`. A match on a set is unknown."""
+    modules = _split_modules(_WORD.findall(text))
+    return tuple(step for module, options in modules for step in _parse_module(module, options, {}))
+
+
 def list_iptables_entries(lines: Sequence[str]) -> Iterator[rules.Entry]:
     """The policies and rules, as `iptables -S` writes them."""
     table = ""

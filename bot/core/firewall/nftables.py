@@ -41,6 +41,11 @@ def parse_nftables(lines: Sequence[str], ruleset: Ruleset) -> None:
             _skip_or_mark_unread(ruleset, item)
 
 
+def parse_rule(text: str) -> tuple[Step, ...]:
+    """Parse a rule without its counters. A match on a named set is unknown."""
+    return parse_steps(_COMMENT.sub("", text), {})
+
+
 def list_nftables_entries(lines: Sequence[str]) -> Iterator[Entry]:
     """The policies, rules and set elements, and the lines of other objects, such as a table's `flags dormant`."""
     pending = [("", "", item) for item in reversed(_split_blocks(lines, Ruleset()))]

@@ -5,8 +5,12 @@ very thing that fails, or it removed the very thing that is missing.
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 
+from bot.core.firewall.packet import Packet
+from bot.core.firewall.rules import Step
+from bot.core.firewall.single_rule import parse_single_rule, translates_destination, translates_source
+from bot.core.hosts.endpoint import parse_address
 from bot.core.hosts.routing import match_prefix
 from bot.core.path.ranking import get_traits
 from bot.core.report.report import Finding, Offer
@@ -25,25 +29,39 @@ _LAYERS_BY_KIND = {
 _ROUTING_VALUE = re.compile(r"\b(?:via|lookup|nameserver) (\S+)|\b(blackhole|unreachable|prohibit)\b")
 _LEARNED_ROUTE = re.compile(r"\bproto (?!static\b)(\S+)")
 """The kernel, a DHCP client or a routing daemon maintains such a route, so its change is only a consequence."""
-_SNAT = re.compile(r"\b(masquerade|snat)\b", re.IGNORECASE)
-_DNAT = re.compile(r"\b(dnat|redirect)\b", re.IGNORECASE)
-_CONDITION = re.compile(r'(! )?(-[osd]|oif(?:name)?|ip6? [sd]addr) (!= )?"?([^\s"]+)"?')
-"""A match on the outgoing interface or an address, in the syntax of iptables or nft."""
-_COMMENT = re.compile(r'(-m comment --)?comment ("[^"]*"|\S+)')
+SETTINGS_BY_FINDING: Mapping[str, Set[str]] = {
+    "path-forwarding-off": {"ip_forward", "forwarding"},
+    "path-source-refused": {"rp_filter"},
+    "path-ra-ignored": {"accept_ra", "forwarding"},
+    "path-bridge-bypasses-nat": {"bridge-nf-call-iptables", "bridge-nf-call-ip6tables"},
+    "path-hairpin-off": {"hairpin"},
+}
+"""The sysctls and link attributes that a finding is about, by the last part of their key."""
 
 
-def explains(change: ConfigChange, failure: Finding) -> bool:
-    """Whether a change that affects the connection accounts for a finding in the same namespace."""
+def explains(change: ConfigChange, failure: Finding, lookup_values: Iterable[str] = ()) -> bool:
+    """Whether a change that affects the connection accounts for a finding in the same namespace.
+
+    `lookup_values` are the addresses, tables and route types of the route lookup that the finding is about.
+    """
     layer = get_traits(failure).layer
     if is_learned(change):
         return False
     if change.kind == "firewall":
-        removes_dnat = not change.after and bool(_DNAT.search(change.before or ""))
+        removes_dnat = not change.after and translates_destination(_parse_rule(change))
         return layer is Layer.FIREWALL or (layer is Layer.CONNECTION and removes_dnat)
     if change.after is None and change.kind in ("route", "rule"):
         return layer is Layer.ROUTE and not failure.offers  # a finding with its own fix has proved another cause
-    values = _list_new_values(change)
-    return layer in _LAYERS_BY_KIND.get(change.kind, ()) and any(_mentions(failure, value) for value in values)
+    if layer not in _LAYERS_BY_KIND.get(change.kind, ()):
+        return False
+    settings = SETTINGS_BY_FINDING.get(failure.id, set())
+    if change.kind == "sysctl":
+        return change.key.rpartition(".")[2] in settings or change.key == failure.scope.get("setting")
+    if change.kind == "link":
+        interface, _, attribute = change.key.partition(" ")
+        if attribute in settings or (attribute, change.after) == ("state", "down"):
+            return interface == failure.scope.get("interface")
+    return not _list_new_values(change).isdisjoint([*_list_values(failure), *lookup_values])
 
 
 def is_learned(change: ConfigChange) -> bool:
@@ -101,30 +119,20 @@ def exceeds_path_mtu(change: ConfigChange, failure: Finding) -> bool:
 
 def find_removed_snat(changes: Sequence[ConfigChange], flow: Flow, interface: str) -> ConfigChange | None:
     """The SNAT rule that applied to the connection on its outgoing interface, unless another one replaced it."""
-    firewall_changes = (change for change in changes if change.kind == "firewall")
+    destination = parse_address(flow.to)
+    family = "ip6" if ":" in flow.to else "ip"
+    packet = Packet(
+        family, flow.protocol, parse_address(flow.source), destination, flow.port, iif=None, oif=interface, mark=None,
+        ct_mark=None,
+    )  # fmt: skip
     snat_changes = [
-        change
-        for change in firewall_changes
-        if _translates_source(change.before or change.after or "", flow, interface)
+        change for change in changes if change.kind == "firewall" and translates_source(_parse_rule(change), packet)
     ]
     return snat_changes[-1] if snat_changes and snat_changes[-1].after is None else None
 
 
-def _translates_source(rule: str, flow: Flow, interface: str) -> bool:
-    """Whether a rule is an SNAT rule that certainly matches. One with any other kind of condition does not."""
-    conditions, *snat_parts = _SNAT.split(_COMMENT.sub("", rule))
-    if not snat_parts or _CONDITION.sub("", conditions).split() not in ([], ["-j"]):
-        return False
-    for negation, field, inequality, value in _CONDITION.findall(conditions):
-        if field in ("-o", "oif", "oifname"):
-            matches = value == interface
-        else:
-            address = flow.source if field.endswith(("-s", "saddr")) else flow.to
-            matches = match_prefix(value, address) >= 0
-        is_negated = bool(negation or inequality)
-        if matches == is_negated:
-            return False
-    return True
+def _parse_rule(change: ConfigChange) -> Sequence[Step]:
+    return parse_single_rule(change.part.removeprefix("firewall "), change.before or change.after or "")
 
 
 def plan_fix(change: ConfigChange, others: Sequence[ConfigChange]) -> Offer | None:
@@ -145,9 +153,7 @@ def plan_fix(change: ConfigChange, others: Sequence[ConfigChange]) -> Offer | No
 
 
 def _list_new_values(change: ConfigChange) -> set[str]:
-    """The words by which a finding would refer to the result of a change."""
-    if change.kind == "sysctl":
-        return {change.key, change.key.rpartition(".")[2]}
+    """The values that a change introduced or, for a link attribute that is gone, removed."""
     if change.kind == "link":
         return {change.after or change.before or ""}
 
@@ -157,6 +163,8 @@ def _list_new_values(change: ConfigChange) -> set[str]:
     return extract(change.after) - extract(change.before)
 
 
-def _mentions(finding: Finding, word: str) -> bool:
-    summary = re.sub(r"(?<=\d),(?=\d)", "", finding.summary)  # numbers have thousands separators
-    return re.search(rf"(?<![\w.:-]){re.escape(word)}(?![\w-]|[.:]\w)", summary) is not None
+def _list_values(finding: Finding) -> Iterator[str]:
+    """The words of its scope and evidence, which include routes as `ip` prints them."""
+    for value in (*finding.scope.values(), *finding.evidence.values()):
+        for item in value if isinstance(value, list | tuple) else [value]:
+            yield from str(item).split()

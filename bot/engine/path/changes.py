@@ -7,6 +7,7 @@ from datetime import datetime
 
 from bot.core.flow.kinds import DefectKind
 from bot.core.path.answer import HOST_NAMESPACE
+from bot.core.path.finding_ids import PathFindingId
 from bot.core.path.ranking import find_cause, get_traits, is_certain
 from bot.core.report.report import EvidenceUnit, Finding, Offer
 from bot.core.report.traits import Layer, Rank
@@ -30,7 +31,7 @@ from bot.engine.path.inspector import HopInspector
 from bot.engine.path.owners import NamespaceRef
 from bot.engine.path.symptoms import dismiss_symptoms
 from bot.engine.trends.config_history import RecentChanges
-from bot.probes.flow_route import Defect, FlowRouteFacts
+from bot.probes.flow_route import Defect, FlowRouteFacts, RouteAnswer
 
 MAX_HOSTS = 12
 MAX_NOTES = 4
@@ -54,8 +55,10 @@ async def compare_with_history(
     hop = next((hop for hop in hops if hop.result is culprit), None)
     causing_changes: list[_LocatedChange] = []
     if hop and failure:
+        route = hop.facts("flow_route", FlowRouteFacts)
+        values = list(list_lookup_values(route, failure)) if route else []
         causing_changes = [
-            (hop.namespace, change) for change in _list_related(hop, changes) if explains(change, failure)
+            (hop.namespace, change) for change in _list_related(hop, changes) if explains(change, failure, values)
         ]
     related_changes = [
         (hop.namespace, item) for hop in hops for item in _list_related(hop, changes) if not is_learned(item)
@@ -130,6 +133,22 @@ def _list_related(hop: InspectedHop, changes: _Changes) -> Sequence[ConfigChange
         for change in find_related_changes(namespace_changes, _build_flow(hop, route))
         if change.relevance >= DIRECT_RELEVANCE
     ]
+
+
+def list_lookup_values(route: FlowRouteFacts, failure: Finding) -> Iterator[str]:
+    """The destination, and the route and rule targets of the direction that a finding is about."""
+    yield route.to
+    for answer in filter(None, (route.forth, route.back)):
+        if _is_about(failure, answer):
+            yield from (*answer.route.split(), *answer.rule_targets)
+            if answer.blackhole:
+                yield "blackhole"
+
+
+def _is_about(finding: Finding, answer: RouteAnswer) -> bool:
+    if answer.outcome == "refused":
+        return finding.evidence.get("lookup") == answer.query or finding.id == PathFindingId.ROUTE_DISCARDS
+    return finding.scope.get("next_hop") == answer.next_hop or finding.evidence.get("route") == answer.route
 
 
 def _find_removed_address(search: OwnerSearch, changes: _Changes, failure: Finding) -> Iterator[_LocatedChange]:

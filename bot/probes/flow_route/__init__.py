@@ -34,7 +34,7 @@ from bot.probes._shared.names import RESOLVE
 from bot.probes._shared.text import parse_number, require_tools
 from bot.probes.container_engine.facts import DockerLayout
 from bot.probes.flow_route.outer_packets import MAX_POLICIES, InnerPacket, OuterPackets, find_outer_packets
-from bot.probes.flow_route.rules import MAX_RULES, describe_policy
+from bot.probes.flow_route.rules import MAX_RULES, describe_policy, list_rule_targets
 from bot.probes.routes import parse_route_address
 
 
@@ -94,6 +94,8 @@ class RouteAnswer(Facts):
     """The arguments of `ip route get`, such as "10.0.0.9 from 10.1.0.2 iif eth0"; empty from older gates."""
     policy: str = ""
     """With policy routing, a note such as " (looked up from 10.1.0.2: rule 100, table 5)"; or else empty."""
+    rule_targets: tuple[str, ...] = ()
+    """With policy routing, the tables and the actions, such as "blackhole", that the rules select for the packet."""
 
     @property
     def receiver(self) -> str:
@@ -371,6 +373,7 @@ def _parse_answer(lines: Mapping[str, str], rules: Sequence[str]) -> RouteAnswer
             blackhole=blackhole,
             query=query,
             policy=describe_policy(query, rules, None),
+            rule_targets=tuple(list_rule_targets(query, rules, None)),
         )
     words = output.split()
     neighbor_words = neighbor.split()
@@ -401,6 +404,7 @@ def _parse_answer(lines: Mapping[str, str], rules: Sequence[str]) -> RouteAnswer
         no_carrier=header is not None and "NO-CARRIER" in header["flags"].split(","),
         query=query,
         policy="" if is_local else describe_policy(query, rules, route_attributes.get("table", "main")),
+        rule_targets=() if is_local else tuple(list_rule_targets(query, rules, route_attributes.get("table", "main"))),
     )
 
 

@@ -5,9 +5,11 @@ from datetime import UTC, datetime
 
 import pytest
 
+from bot.core.path.finding_ids import PathFindingId
 from bot.core.report.report import Finding, Offer, Severity
 from bot.core.report.traits import Layer, PathTraits
 from bot.core.trends.change_causes import (
+    SETTINGS_BY_FINDING,
     exceeds_path_mtu,
     explains,
     find_disabled_link,
@@ -23,9 +25,11 @@ def make_change(part, key, before, after):
     return ConfigChange(datetime(2030, 5, 13, tzinfo=UTC), "host", part, key, before, after)
 
 
-def make_finding(layer, summary, **scope):
-    texts = {"summary": summary, "cause": "", "fingerprint": "", "id": "f", "playbook": "path"}
-    return Finding(severity=Severity.CRITICAL, scope=scope, evidence={}, traits=PathTraits(layer=layer), **texts)
+def make_finding(layer, summary, finding_id="f", evidence=None, **scope):
+    texts = {"summary": summary, "cause": "", "fingerprint": "", "id": finding_id, "playbook": "path"}
+    return Finding(
+        severity=Severity.CRITICAL, scope=scope, evidence=evidence or {}, traits=PathTraits(layer=layer), **texts
+    )
 
 
 SILENT_NEXT_HOP = make_finding(
@@ -37,6 +41,8 @@ NOT_FORWARDING = make_finding(Layer.ROUTE, "is not forwarding").model_copy(
 )
 NO_CARRIER = make_finding(Layer.LINK, "has no carrier on eth0")
 NOT_LISTENING = make_finding(Layer.CONNECTION, "is not listening on tcp port 80")
+LINK_DOWN = make_finding(Layer.LINK, "cannot send packets", interface="eth0")
+SOURCE_REFUSED = make_finding(Layer.ROUTE, "is dropping packets", "path-source-refused")
 REMOVED_ROUTE = make_change("ipv4 route", "10.2.0.0/24", "via 10.0.0.1 dev eth0", None)
 
 
@@ -55,13 +61,27 @@ CASES = {
     "the MTU is new, but the cable is unplugged": (make_change("link", "eth0 mtu", "1500", "9000"), NO_CARRIER, False),
     "the MTU is new and too small": (
         make_change("link", "eth0 mtu", "1500", "1280"),
-        make_finding(Layer.LINK, "drops large packets: eth0 has an MTU of 1,280"),
+        make_finding(Layer.LINK, "drops large packets: eth0 has an MTU of 1,280", evidence={"mtu": 1280}),
         True,
     ),
     "the port forward was removed": (
-        make_change("firewall nft", "nat", "dport 80 dnat to x", None),
+        make_change("firewall nft", "nat", "tcp dport 80 dnat to 10.1.0.5", None),
         NOT_LISTENING,
         True,
+    ),
+    "a comment mentions DNAT": (
+        make_change("firewall iptables-nft", "filter INPUT", '-m comment --comment "dnat" -j ACCEPT', None),
+        NOT_LISTENING,
+        False,
+    ),
+    "the link was set down": (make_change("link", "eth0 state", "up", "down"), LINK_DOWN, True),
+    "another link was set down": (make_change("link", "eth1 state", "up", "down"), LINK_DOWN, False),
+    "the filter became strict": (make_change("sysctl", "net.ipv4.conf.all.rp_filter", "0", "1"), SOURCE_REFUSED, True),
+    "another sysctl changed": (make_change("sysctl", "net.ipv4.ip_forward", "0", "1"), SOURCE_REFUSED, False),
+    "only the summary has the new gateway": (
+        move_route("10.0.0.1", "10.0.0.19"),
+        make_finding(Layer.ROUTE, "has a problem with 10.0.0.19"),
+        False,
     ),
     "the port was opened": (make_change("firewall nft", "input", None, "tcp dport 80 accept"), NOT_LISTENING, False),
 }
@@ -70,6 +90,16 @@ CASES = {
 @pytest.mark.parametrize(("changed", "finding", "expected"), CASES.values(), ids=CASES)
 def test_a_change_explains_only_its_own_failure(changed, finding, expected):
     assert explains(changed, finding) is expected
+
+
+def test_settings_are_listed_only_for_findings_that_exist():
+    assert SETTINGS_BY_FINDING.keys() <= set(PathFindingId)
+
+
+def test_a_new_rule_explains_a_failed_lookup_in_its_table():
+    rule = make_change("ipv4 rule", "100", None, "from 10.0.0.2 lookup 5")
+    assert explains(rule, NO_ROUTE, ["5"])
+    assert not explains(rule, NO_ROUTE, ["main"])
 
 
 @pytest.mark.parametrize(
@@ -107,11 +137,16 @@ def test_only_the_silent_address_counts_as_removed():
         ("-m mark --mark 0x4000 -j MASQUERADE", False),
         ("-s 10.7.0.0/24 -j MASQUERADE", False),
         ("-o eth2 -j ACCEPT", False),
+        ("-o eth+ -p tcp -m tcp --dport 80 -j SNAT --to-source 198.51.100.2", True),
+        ("-p udp -j MASQUERADE", False),
+        ('oifname { "eth1", "eth2" } masquerade comment "uplinks"', True),
+        ("ip saddr @clients masquerade", False),
+        ("meta mark 0x4000 masquerade", False),
     ],
 )
 def test_a_removed_snat_rule_counts_if_it_applied_and_was_not_replaced(rule, applies):
     flow = Flow("host", "10.1.0.5", "203.0.113.9", 80, "tcp")
-    removed = make_change("firewall nft", "nat", rule, None)
+    removed = make_change("firewall iptables" if "-j" in rule else "firewall nft", "nat", rule, None)
     assert find_removed_snat([removed], flow, "eth2") == (removed if applies else None)
     assert find_removed_snat([removed, make_change("firewall nft", "nat", None, "masquerade")], flow, "eth2") is None
 
