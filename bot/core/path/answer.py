@@ -129,6 +129,8 @@ class SummaryParts(_Value):
     after_change: str = ""
     """The headline when the path is checked again, if it differs: "web-1 still cannot reach db-1:5432"."""
     separator: str = ": "
+    is_cause_unknown: bool = False
+    """Whether `detail` says so, and would therefore contradict a cause that is found later."""
 
     def join(self, *, after_change: bool = False) -> str:
         """The summary as one sentence."""

@@ -160,8 +160,8 @@ def _describe_cause(fault: HostFault) -> str:
 
 def _describe_test(report: PathReport) -> str:
     """What the test saw, unless that says that the cause is unknown."""
-    detail = _read_parts(report).detail
-    return "" if "unknown" in detail else detail
+    parts = _read_parts(report)
+    return "" if parts.is_cause_unknown else parts.detail
 
 
 def _read_parts(report: PathReport) -> SummaryParts:

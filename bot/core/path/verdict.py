@@ -62,6 +62,12 @@ class _Explanation:
     host: str | None = None
     cause: PathCause | None = None
     sentence: str = ""
+    is_cause_unknown: bool = False
+
+    def summarize(self, headline: str, after_change: str = "") -> SummaryParts:
+        return SummaryParts(
+            headline=headline, detail=self.sentence, after_change=after_change, is_cause_unknown=self.is_cause_unknown
+        )
 
 
 _UNEXPLAINED = _Explanation()
@@ -115,20 +121,16 @@ def _evaluate_success(question: PathQuestion, results: Sequence[AttemptResult], 
         explanation = _explain(*find_cause_despite(Outcome.CLOSED, hops))
     if explanation:
         headline = f"{question.source} connects to {question.target}, but traffic is failing"
-        return PathStatus.BROKEN, SummaryParts(headline=headline, detail=explanation.sentence), explanation
+        return PathStatus.BROKEN, explanation.summarize(headline), explanation
 
     median_ms = median_high(attempt.milliseconds for attempt in results)
     if median_ms >= SLOW_MS:
         explanation = _explain(*find_cause(hops)) or _Explanation(
-            sentence="the first SYN is being lost or delayed; the cause is unknown"
+            sentence="the first SYN is being lost or delayed; the cause is unknown", is_cause_unknown=True
         )
         reach_text = f"{question.source} reaches {question.target}"
         delay_text = f"but only after about {_format_seconds(median_ms)}"
-        parts = SummaryParts(
-            headline=f"{reach_text}, {delay_text}",
-            detail=explanation.sentence,
-            after_change=f"{reach_text} now, {delay_text}",
-        )
+        parts = explanation.summarize(f"{reach_text}, {delay_text}", after_change=f"{reach_text} now, {delay_text}")
         return PathStatus.SLOW, parts, explanation
     if outcome is Outcome.ANSWERED:
         return _report_ok(question, _describe_success(results), separator=", ")
@@ -141,7 +143,7 @@ def _evaluate_failure(question: PathQuestion, results: Sequence[AttemptResult], 
     if failed_count == len(results):
         return _report_unreachable(question, explanation)
     headline = f"{failed_count} of {len(results)} connections from {question.source} to {question.target} failed"
-    return PathStatus.BROKEN, SummaryParts(headline=headline, detail=explanation.sentence), explanation
+    return PathStatus.BROKEN, explanation.summarize(headline), explanation
 
 
 def _evaluate_without_response(
@@ -169,9 +171,8 @@ def _report_ok(question: PathQuestion, detail: str, *, separator: str) -> _Evalu
 
 
 def _report_unreachable(question: PathQuestion, explanation: _Explanation) -> _Evaluation:
-    parts = SummaryParts(
-        headline=f"{question.source} cannot reach {question.target}",
-        detail=explanation.sentence,
+    parts = explanation.summarize(
+        f"{question.source} cannot reach {question.target}",
         after_change=f"{question.source} still cannot reach {question.target}",
     )
     return PathStatus.BROKEN, parts, explanation
@@ -182,7 +183,8 @@ def _explain(hop: PathHop | None, finding: Finding | None, *, only_certain: bool
         return None
     cause = PathCause(id=finding.id, summary=finding.short or finding.summary)
     if get_traits(finding).rank is Rank.FALLBACK:
-        return _Explanation(hop.host, cause, f"the cause is unknown. {format_hop(hop)} {finding.summary}")
+        sentence = f"the cause is unknown. {format_hop(hop)} {finding.summary}"
+        return _Explanation(hop.host, cause, sentence, is_cause_unknown=True)
     if finding.playbook == PLAYBOOK:  # its summaries continue a sentence whose subject is the hop
         return _Explanation(hop.host, cause, f"{format_hop(hop)} {finding.summary}")
     return _Explanation(hop.host, cause, f"{hop.host}: {cause.summary}")

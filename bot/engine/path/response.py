@@ -316,7 +316,10 @@ def _apply_verdict(report: PathReport, verdict: ResponseVerdict) -> PathReport:
     problem = verdict.problem
     after_change = f"{verdict.headline} now" if verdict.status is PathStatus.OK else ""
     parts = SummaryParts(
-        headline=verdict.headline, detail=problem.text if problem else verdict.detail, after_change=after_change
+        headline=verdict.headline,
+        detail=problem.text if problem else verdict.detail,
+        after_change=after_change,
+        is_cause_unknown=bool(problem and problem.is_cause_unknown),
     )
     culprit = next((hop for hop in reversed(report.hops) if problem and format_hop(hop) == problem.host), None)
     request = _with_side(verdict.request, problem.side if problem else None)

@@ -62,6 +62,8 @@ class RequestProblem:
     side: Side | None = None
     host: str = ""
     step: ManualStep | None = None
+    is_cause_unknown: bool = False
+    """Whether `text` says that the cause or its location is unknown."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -171,7 +173,7 @@ def describe_black_hole(question: PathQuestion, largest: int, working_mtu: int) 
     )
     advice = "Find the hop with the smaller MTU, and clamp the MSS there"
     step = ManualStep(say=advice, on=question.source, run=f"tracepath -n {quote(question.destination)}")
-    return RequestProblem("path-mtu-black-hole", text, Side.NETWORK, step=step)
+    return RequestProblem("path-mtu-black-hole", text, Side.NETWORK, step=step, is_cause_unknown=True)
 
 
 def describe_certificate(facts: FlowRequestFacts) -> str:
@@ -267,19 +269,19 @@ def _explain_protocol_error(question: PathQuestion, first_failure: Request) -> R
     if first_failure.outcome == "malformed":
         text = "the connection works, but the response is not valid HTTP/1.1"
         return RequestProblem("path-not-http", text, Side.APPLICATION)
-    return RequestProblem(
-        "path-request-failed", f"the connection fails {_PHASE_DESCRIPTIONS[first_failure.phase]}; the cause is unknown"
-    )
+    text = f"the connection fails {_PHASE_DESCRIPTIONS[first_failure.phase]}; the cause is unknown"
+    return RequestProblem("path-request-failed", text, is_cause_unknown=True)
 
 
 def _explain_failed_handshake(first_failure: Request, failed_requests: Sequence[Request]) -> RequestProblem:
     if first_failure.outcome == "timeout":
-        return RequestProblem(
-            "path-silent", f"{format_count(len(failed_requests), 'connection')} timed out; the cause is unknown"
-        )
+        text = f"{format_count(len(failed_requests), 'connection')} timed out; the cause is unknown"
+        return RequestProblem("path-silent", text, is_cause_unknown=True)
     text = f"the test connections work, but those of the unprivileged HTTP client fail ({first_failure.outcome})"
     return RequestProblem(
-        "path-request-failed", f"{text}; the cause is unknown. A firewall rule may depend on the user"
+        "path-request-failed",
+        f"{text}; the cause is unknown. A firewall rule may depend on the user",
+        is_cause_unknown=True,
     )
 
 
@@ -335,10 +337,10 @@ def _explain_delay(sample: Request, requests: Sequence[Request], server: ServerV
             text = (
                 f"{server.name} acknowledges the request, but no response arrives in {duration}; the cause is unknown"
             )
-            return RequestProblem("path-no-response", text, step=_suggest_server_check(server))
+            return RequestProblem("path-no-response", text, step=_suggest_server_check(server), is_cause_unknown=True)
     elif not is_server_idle:
         text = f"{_describe_phase(sample, phase, duration)}, with no sign of packet loss; the cause is unknown"
-        return RequestProblem("path-slow-unexplained", text, step=_suggest_server_check(server))
+        return RequestProblem("path-slow-unexplained", text, step=_suggest_server_check(server), is_cause_unknown=True)
     elif phase == "tls":
         delay_text = f"leaves the TLS handshake waiting for {duration}"
     else:
@@ -356,7 +358,9 @@ def _describe_slow_network(sample: Request, requests: Sequence[Request], phase: 
     effect = "lost or delayed" if retransmitted or out_of_order else "delayed"
     text = f"packets are being {effect}, and the cause is unknown: {'; '.join(signs)}"
     # An overloaded server also ignores SYNs.
-    return RequestProblem("path-slow-network", text, None if phase == "connect" else Side.NETWORK)
+    return RequestProblem(
+        "path-slow-network", text, None if phase == "connect" else Side.NETWORK, is_cause_unknown=True
+    )
 
 
 def _describe_phase(sample: Request, phase: str, duration: str) -> str:

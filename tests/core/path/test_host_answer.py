@@ -5,7 +5,16 @@ from typing import Any
 
 import pytest
 
-from bot.core.path.answer import HopFlow, HopState, PathAttempts, PathCause, PathHop, PathReport, PathStatus
+from bot.core.path.answer import (
+    HopFlow,
+    HopState,
+    PathAttempts,
+    PathCause,
+    PathHop,
+    PathReport,
+    PathStatus,
+    SummaryParts,
+)
 from bot.core.path.host_answer import HopDiagnosis, apply_diagnoses, select_hops
 from bot.core.playbook.playbook import FindingCheck
 from bot.core.report.report import Finding, ManualStep, Offer, Role, Severity
@@ -37,7 +46,11 @@ def make_finding(name: str, scope: dict[str, Any], severity: str = "critical", *
 
 
 def answer(
-    *findings: Finding, result: str = "path-silent", protocol: str = "tcp", own: Finding | None = None
+    *findings: Finding,
+    result: str = "path-silent",
+    protocol: str = "tcp",
+    own: Finding | None = None,
+    parts: SummaryParts | None = None,
 ) -> PathReport:
     """Apply the findings to a trace whose test has this result, or that has found the cause `own`."""
     flow = HopFlow(netns="1", address="10.0.0.2", port=80, protocol=protocol, interfaces=("eth0",), is_local=True)
@@ -48,7 +61,7 @@ def answer(
         status=PathStatus.BROKEN if result else PathStatus.OK,
         attempts=PathAttempts(sent=2, answered=0 if result else 2),
         cause=PathCause(id=own.id if own else result, summary="") if result else None,
-        broken_at="web-1" if own else None,
+        broken_at="web-1" if own else None, parts=parts,
     )  # fmt: skip
     diagnoses = [HopDiagnosis(selected, findings, ["shop"]) for selected in select_hops(report)]
     return apply_diagnoses(report, diagnoses, read_catalogs()[2])
@@ -94,6 +107,15 @@ def test_the_root_is_the_cause_and_the_listeners_finding_its_symptom() -> None:
     report = answer(symptom, make_finding("close-wait-leak", PROCESS), own=make_finding("path-queue-full", {}))
     assert report.summary == "test: on web-1, summary of close-wait-leak"
     assert report.symptoms == ("summary of accept-queue-overflow",)
+
+
+@pytest.mark.parametrize(
+    ("detail", "is_cause_unknown"), [("the certificate is from an unknown CA", False), ("nothing explains it", True)]
+)
+def test_the_result_of_the_test_stays_a_symptom_unless_it_denies_a_cause(detail: str, is_cause_unknown: bool) -> None:
+    parts = SummaryParts(headline="test", detail=detail, is_cause_unknown=is_cause_unknown)
+    report = answer(make_finding("accept-queue-overflow", LISTENER), parts=parts)
+    assert (detail in report.symptoms) is not is_cause_unknown
 
 
 def test_a_working_connection_does_not_hide_a_server_that_is_failing_its_clients() -> None:
