@@ -8,6 +8,7 @@ nothing to cancel.
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
+from typing import Any
 
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect, required_approval, stop_rollout
 from bot.core.change.change import Change, OtherHost, Plan
@@ -29,10 +30,20 @@ from bot.engine.change.propose import (
     submit_draft,
 )
 from bot.engine.ports import value_kinds
+from bot.engine.ports.stored_value import StoredValue
 
 MAX_HOSTS = 20
 BATCH_SIZE = 5
 """Hosts that are changed concurrently once the canary has succeeded."""
+
+
+class StoredRollout(StoredValue):
+    """The changes for the other hosts and their findings, as JSON. Each is parsed only when its host is due."""
+
+    changes: Sequence[Mapping[str, Any]] = ()
+    findings: Sequence[Mapping[str, Any] | None] = ()
+    ended: str = ""
+    """Why no further host may be started."""
 
 
 async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalRequest], target: str = "") -> Proposal:
@@ -72,12 +83,11 @@ async def _draft_rollout(
     findings = [
         None if request.finding is NO_FINDING else request.finding.model_dump(mode="json") for request in requests[1:]
     ]
-    rollout_data = {
-        "changes": [change.model_dump(mode="json", by_alias=True) for change in other_changes],
-        "findings": findings,
-    }
+    changes = [change.model_dump(mode="json", by_alias=True) for change in other_changes]
     if other_changes:
-        await context.store.put_value(value_kinds.ROLLOUT, canary.id, rollout_data)
+        await context.store.put_value(
+            value_kinds.ROLLOUT, canary.id, StoredRollout(changes=changes, findings=findings).dump()
+        )
     other_hosts = tuple(
         OtherHost(
             host=change.host,
@@ -160,15 +170,20 @@ async def read_rollout(context: ChangeContext, first: ChangeRecord) -> Rollout:
     started_records = (first, *(record for record in records if record is not None))
     if not all(map(is_finished, started_records)):
         return Rollout(started_records)
-    rollout_data = await context.store.get_value(value_kinds.ROLLOUT, first.change.id)
+    stored = await _read_stored(context, first)
     all_succeeded = all(
         record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS for record in started_records
     )
     unstarted_indexes = tuple(index for index, record in enumerate(records) if record is None)
-    is_stopped = rollout_data is None or bool(rollout_data.get("ended"))
+    is_stopped = not stored.changes or bool(stored.ended)
     can_continue = not is_past_expiry(first, context.clock.now()) and all_succeeded and not is_stopped
     is_over = not can_continue or not unstarted_indexes
     return Rollout(started_records, () if is_over else unstarted_indexes[:BATCH_SIZE], is_over)
+
+
+async def _read_stored(context: ChangeContext, canary: ChangeRecord) -> StoredRollout:
+    """It is empty once it has expired."""
+    return StoredRollout.model_validate(await context.store.get_value(value_kinds.ROLLOUT, canary.change.id) or {})
 
 
 async def continue_rollout(context: ChangeContext, first: ChangeRecord) -> Rollout:
@@ -200,8 +215,8 @@ async def _record_early_end(
     ]
     if canary.stopped or not (failed_records or is_incomplete):
         return
-    rollout_data = await context.store.get_value(value_kinds.ROLLOUT, canary.change.id) or {}
-    reason = rollout_data.get("ended") or f"the approval expired at {canary.change.expires}"
+    stored = await _read_stored(context, canary)
+    reason = stored.ended or f"the approval expired at {canary.change.expires}"
     if failed_records:
         if failed_records[0].state is ChangeState.DONE:
             detail = failed_records[0].effect_note
@@ -215,11 +230,11 @@ async def _record_early_end(
 
 async def _start_change(context: ChangeContext, canary: ChangeRecord, index: int) -> None:
     """Store one host's change with the first one's votes. If the policy now forbids it, the rollout ends."""
-    rollout_data = await context.store.get_value(value_kinds.ROLLOUT, canary.change.id) or {}
-    if rollout_data.get("ended"):
+    stored = await _read_stored(context, canary)
+    if stored.ended:
         return
-    change = Change.model_validate(rollout_data["changes"][index])
-    finding_data = rollout_data["findings"][index]
+    change = Change.model_validate(stored.changes[index])
+    finding_data = stored.findings[index]
     parsed_finding = Finding.model_validate(finding_data) if finding_data else None
     digest_matches = change.digest == canary.change.others[index].digest
     if digest_matches:
@@ -227,9 +242,8 @@ async def _start_change(context: ChangeContext, canary: ChangeRecord, index: int
     else:
         error = "it is not what was approved"
     if error:
-        await context.store.put_value(
-            value_kinds.ROLLOUT, canary.change.id, {**rollout_data, "ended": f"{change.host}: {error}"}
-        )
+        stopped = stored.replace(ended=f"{change.host}: {error}")
+        await context.store.put_value(value_kinds.ROLLOUT, canary.change.id, stopped.dump())
 
 
 async def continue_rollouts(context: ChangeContext) -> None:

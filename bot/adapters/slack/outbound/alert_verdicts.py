@@ -6,10 +6,9 @@ per impact.
 """
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import asdict, dataclass, field
-from typing import Any
+from dataclasses import dataclass, field
 from weakref import WeakValueDictionary
 
 from bot.adapters.slack.outbound.api import PostedMessage, SlackApi
@@ -26,6 +25,7 @@ from bot.adapters.slack.receipts import (
 )
 from bot.adapters.slack.views import report as render
 from bot.adapters.slack.views.alert import DiagnosisLink, alert_footer, alert_message
+from bot.adapters.slack.views.blocks import Block, Message
 from bot.adapters.slack.views.outcome import read_verdict
 from bot.adapters.slack.views.verdict import verdict_message
 from bot.core.alert.text import diagnosis_outcome
@@ -34,15 +34,35 @@ from bot.core.report.verdict import VerdictCause, build_verdict, merge_causes
 from bot.engine.ports import value_kinds
 from bot.engine.ports.chat import ClaimMessage, MessageLocation
 from bot.engine.ports.store import StorePort, StoreUnavailable
+from bot.engine.ports.stored_value import StoredValue
+
+
+class AlertText(StoredValue):
+    """What an alert's message shows. It is stored under the message's location, so that it can be edited."""
+
+    key: str = ""
+    """The key of the message; empty if the store was down when it was posted."""
+    title: str = ""
+    lines: Sequence[str] = ()
+    ended: str = ""
+    """The heading once the alert is no longer firing."""
+    run: str = ""
+    """The diagnosis that is shown above the alert, if any. `target` and `outcome` belong to it."""
+    target: str = ""
+    outcome: Sequence[str] = ()
+    links: Sequence[DiagnosisLink] = ()
+    """The diagnoses that were posted separately."""
+
+    def build_message(self) -> Message:
+        return alert_message(self.title, self.lines, self.links)
+
+    def extend_footer(self, footer: Sequence[Block]) -> tuple[Block, ...]:
+        return alert_footer(footer, self.title, self.lines, self.outcome, self.links)
 
 
 @dataclass
 class AlertVerdicts:
-    """The messages of alerts and their diagnoses. Methods raise the same errors as :class:`SlackApi`.
-
-    The text of an alert is stored under its location (`SLACK_ALERT_TEXT`), with the run shown above it and with links
-    to diagnoses that were posted separately.
-    """
+    """The messages of alerts and their diagnoses. Methods raise the same errors as :class:`SlackApi`."""
 
     api: SlackApi
     store: StorePort
@@ -58,17 +78,17 @@ class AlertVerdicts:
         self, channel: str, key: str, title: str, lines: Sequence[str], ended_heading: str = ""
     ) -> PostedMessage:
         """Post or edit an alert's text, keeping its diagnoses. Works while the store is down."""
-        alert_text: Mapping[str, Any] = {"key": key, "title": title, "lines": list(lines), "ended": ended_heading}
+        alert_text = AlertText(key=key, title=title, lines=lines, ended=ended_heading)
         with suppress(StoreUnavailable):
             receipt = await MessageReceipt.read(self.store, key)
             if receipt is not None and receipt.ts:
-                alert_text = {**await self._read_text(receipt), **alert_text}
-                for link in _read_links(alert_text):
+                alert_text = (await self._read_text(receipt)).replace(**alert_text.dump())
+                for link in alert_text.links:
                     await self.cards.verdicts.follow_alert(link.told_by, link.run, firing=not ended_heading)
                 if await self._update_footer(alert_text):
                     await self._save_text(receipt, alert_text)
                     return PostedMessage(receipt.channel, receipt.ts)
-        posted = await self._posts.put_with_fallback(channel, key, alert_message(title, lines, _read_links(alert_text)))
+        posted = await self._posts.put_with_fallback(channel, key, alert_text.build_message())
         with suppress(StoreUnavailable):  # a later diagnosis then goes into the thread
             await self._save_text(posted, alert_text)
         return posted
@@ -166,12 +186,13 @@ class AlertVerdicts:
         alert_text = await self._read_text(alert)
         await RunThread(alert.channel, alert.ts).save(self.store, report.run)
         verdict = await verdicts.locate_cards(build_verdict(report), report.run)
-        is_inline = bool(alert_text and verdict.causes) and alert_text.get("run", report.run) == report.run
+        is_inline = bool(alert_text.key and verdict.causes) and alert_text.run in ("", report.run)
         footer = render.build_run_footer(verdict, report.run, report.target)
         if is_inline:
             outcome = list(diagnosis_outcome(report))
-            await self._save_text(alert, {**alert_text, "run": report.run, "target": report.target, "outcome": outcome})
-            footer = alert_footer(footer, alert_text["title"], alert_text["lines"], outcome, _read_links(alert_text))
+            alert_text = alert_text.replace(run=report.run, target=report.target, outcome=outcome)
+            await self._save_text(alert, alert_text)
+            footer = alert_text.extend_footer(footer)
         message = verdict_message(verdict, footer)
         await save_evidence(self.store, report)
         if is_inline and await ParentMessage.read(self.store, report.run) is None:
@@ -188,24 +209,19 @@ class AlertVerdicts:
         hosts = [host.host for host in report.hosts]
         permalink = self.cards.verdicts.permalink(posted)
         link = DiagnosisLink(report.run, target_run, permalink, hosts, list(diagnosis_outcome(report)))
-        links = [other for other in _read_links(alert_text) if other.run != report.run]
-        links.append(link)
-        alert_text = {**alert_text, "links": list(map(asdict, links))}
+        other_links = [other for other in alert_text.links if other.run != report.run]
+        alert_text = alert_text.replace(links=[*other_links, link])
         await self._save_text(alert, alert_text)
-        if "key" in alert_text and not await self._update_footer(alert_text):
-            message = alert_message(alert_text["title"], alert_text["lines"], links)
-            await self._posts.edit(alert_text["key"], PostedMessage(alert.channel, alert.ts), message)
+        if alert_text.key and not await self._update_footer(alert_text):
+            await self._posts.edit(alert_text.key, PostedMessage(alert.channel, alert.ts), alert_text.build_message())
 
-    async def _update_footer(self, alert_text: Mapping[str, Any]) -> bool:
+    async def _update_footer(self, alert_text: AlertText) -> bool:
         """Update the alert's text below a diagnosis. Returns False if the message has no diagnosis."""
-        parent = await ParentMessage.read(self.store, alert_text.get("run", ""))
+        parent = await ParentMessage.read(self.store, alert_text.run)
         if parent is None:
             return False
-        footer = render.build_run_footer(read_verdict(parent), alert_text["run"], alert_text["target"])
-        footer = alert_footer(
-            footer, alert_text["title"], alert_text["lines"], alert_text["outcome"], _read_links(alert_text)
-        )
-        await self.cards.verdicts.update_footer(alert_text["run"], footer, alert_text.get("ended", ""))
+        footer = render.build_run_footer(read_verdict(parent), alert_text.run, alert_text.target)
+        await self.cards.verdicts.update_footer(alert_text.run, alert_text.extend_footer(footer), alert_text.ended)
         return True
 
     async def _post_steps(self, thread_root: PostedMessage, run: str) -> None:
@@ -217,14 +233,9 @@ class AlertVerdicts:
             key = f"diagnosed:{run}:{number}"
             await self._posts.put(thread_root.channel, key, message, thread=thread_root.ts, urgency=Urgency.DETAIL)
 
-    async def _read_text(self, location: MessageLocation | MessageReceipt) -> Mapping[str, Any]:
-        return await self.store.get_value(value_kinds.SLACK_ALERT_TEXT, f"{location.channel}:{location.ts}") or {}
+    async def _read_text(self, location: MessageLocation | MessageReceipt) -> AlertText:
+        value = await self.store.get_value(value_kinds.SLACK_ALERT_TEXT, f"{location.channel}:{location.ts}")
+        return AlertText.model_validate(value or {})
 
-    async def _save_text(
-        self, location: MessageLocation | MessageReceipt | PostedMessage, alert_text: Mapping[str, Any]
-    ) -> None:
-        await self.store.put_value(value_kinds.SLACK_ALERT_TEXT, f"{location.channel}:{location.ts}", alert_text)
-
-
-def _read_links(alert_text: Mapping[str, Any]) -> list[DiagnosisLink]:
-    return [DiagnosisLink(**link) for link in alert_text.get("links", ())]
+    async def _save_text(self, location: MessageLocation | MessageReceipt | PostedMessage, text: AlertText) -> None:
+        await self.store.put_value(value_kinds.SLACK_ALERT_TEXT, f"{location.channel}:{location.ts}", text.dump())

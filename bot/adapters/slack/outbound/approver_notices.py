@@ -8,7 +8,6 @@ import asyncio
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby
-from typing import Any
 
 import aiohttp
 import structlog
@@ -46,6 +45,7 @@ from bot.engine.change.notices import DM_REFUSED_KEY, NoticeService
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import StorePort, StoreUnavailable
+from bot.engine.ports.stored_value import StoredValue
 from bot.engine.priority import MAX_PRIORITY_SECONDS
 from bot.engine.status import read_change_status
 
@@ -64,6 +64,25 @@ CompleteContext = Callable[[ChangeRecord, CardContext], Awaitable[CardContext]]
 
 async def _keep_context(_record: ChangeRecord, context: CardContext) -> CardContext:
     return context
+
+
+class NoticeReceipt(StoredValue):
+    """The state of one notice. An empty one may have been posted, or was deleted, and is never posted again."""
+
+    channel: str = ""
+    ts: str = ""
+    shown: str = ""
+    """The hash of the displayed content."""
+    tries: int = 0
+    """Failed attempts to post it, if another one is due."""
+    edits: int = 0
+    """Failed attempts to edit it, if another one is due."""
+    refused: str = ""
+    """Slack's error code if the user cannot get a DM."""
+
+    @property
+    def is_settled(self) -> bool:
+        return not (self.tries or self.edits)
 
 
 @dataclass
@@ -225,49 +244,53 @@ class ApproverNotices:
             ):
                 continue
             receipt = await self._put(key, recipient.slack, "", message)
-            is_settled &= _is_settled(receipt)
-            if receipt.get("ts") and not await CardCopy.read(self.store, receipt["channel"], receipt["ts"]):
-                await CardCopy(change_id, recipient.slack).save(self.store, receipt["channel"], receipt["ts"])
-            if receipt.get("refused"):
+            is_settled &= receipt.is_settled
+            if receipt.ts and not await CardCopy.read(self.store, receipt.channel, receipt.ts):
+                await CardCopy(change_id, recipient.slack).save(self.store, receipt.channel, receipt.ts)
+            if receipt.refused:
                 thread_notices.append(recipient)
         if thread_notices:
             key = _message_key(change_id, thread_notices[0], thread=True)
             message = build_thread_notice(notice_context, thread_notices)
             receipt = await self._put(key, card.channel, card.thread or card.ts, message)
-            is_settled &= _is_settled(receipt)
+            is_settled &= receipt.is_settled
         return is_settled
 
     async def _remove(self, key: str, newer_key: str) -> bool:
         """Delete a DM that a newer one replaces. Returns whether it is gone."""
-        receipt = await self.store.get_value(value_kinds.SLACK_NOTICE, key)
-        newer_receipt = await self.store.get_value(value_kinds.SLACK_NOTICE, newer_key)
-        if not receipt:
+        receipt = await self._read_receipt(key)
+        newer_receipt = await self._read_receipt(newer_key)
+        if receipt is None or receipt == NoticeReceipt():
             return True  # it was never sent, and is now obsolete
-        if not receipt.get("ts") or not newer_receipt or not newer_receipt.get("ts"):
+        if not receipt.ts or not newer_receipt or not newer_receipt.ts:
             return False
         try:
-            await self.api.client.chat_delete(channel=receipt["channel"], ts=receipt["ts"])
+            await self.api.client.chat_delete(channel=receipt.channel, ts=receipt.ts)
         except CALL_ERRORS as error:
             log.warning("slack.notice.undeleted", notice=key, fault=error_code(error))
             return False
         await self.store.put_value(value_kinds.SLACK_NOTICE, key, {})
         return True
 
-    async def _put(self, key: str, channel: str, thread: str, message: Message) -> Mapping[str, Any]:
-        receipt = await self.store.get_value(value_kinds.SLACK_NOTICE, key)
+    async def _read_receipt(self, key: str) -> NoticeReceipt | None:
+        value = await self.store.get_value(value_kinds.SLACK_NOTICE, key)
+        return None if value is None else NoticeReceipt.model_validate(value)
+
+    async def _put(self, key: str, channel: str, thread: str, message: Message) -> NoticeReceipt:
+        receipt = await self._read_receipt(key)
         if receipt is None and not await self.store.put_if_absent(value_kinds.SLACK_NOTICE, key, {}):
-            return {}
-        if receipt is None or "tries" in receipt:
-            previous_tries = int(receipt["tries"]) if receipt else 0
+            return NoticeReceipt()
+        if receipt is None or receipt.tries:
+            previous_tries = receipt.tries if receipt else 0
             receipt = await self._post(key, channel, thread, message, previous_tries + 1)
-        elif receipt.get("ts") and receipt["shown"] != message_fingerprint(message):
+        elif receipt.ts and receipt.shown != message_fingerprint(message):
             receipt = await self._edit(key, receipt, message)
         else:
             return receipt
-        await self.store.put_value(value_kinds.SLACK_NOTICE, key, receipt)
+        await self.store.put_value(value_kinds.SLACK_NOTICE, key, receipt.dump())
         return receipt
 
-    async def _post(self, key: str, channel: str, thread: str, message: Message, tries: int) -> Mapping[str, Any]:
+    async def _post(self, key: str, channel: str, thread: str, message: Message, tries: int) -> NoticeReceipt:
         try:
             if thread:
                 posted = await self.api.post(channel, message, key=f"notice:{key}", thread=thread)
@@ -279,23 +302,23 @@ class ApproverNotices:
             if code == DMS_DISABLED:
                 await self.store.put_value(*DM_REFUSED_KEY, {"fault": code})
             if code in DM_UNREACHABLE_ERRORS:
-                return {"refused": code}
+                return NoticeReceipt(refused=code)
             may_be_posted = may_have_succeeded(error) and not isinstance(error, aiohttp.ClientConnectorError)
-            return {} if may_be_posted or tries == MAX_TRIES else {"tries": tries}
+            return NoticeReceipt() if may_be_posted or tries == MAX_TRIES else NoticeReceipt(tries=tries)
         if not thread and await self.store.get_value(*DM_REFUSED_KEY):
             await self.store.put_value(*DM_REFUSED_KEY, {})
-        return {"channel": posted.channel, "ts": posted.ts, "shown": message_fingerprint(message)}
+        return NoticeReceipt(channel=posted.channel, ts=posted.ts, shown=message_fingerprint(message))
 
-    async def _edit(self, key: str, receipt: Mapping[str, Any], message: Message) -> Mapping[str, Any]:
-        tries = int(receipt.get("edits", 0)) + 1
-        final_receipt = {"channel": receipt["channel"], "ts": receipt["ts"], "shown": message_fingerprint(message)}
+    async def _edit(self, key: str, receipt: NoticeReceipt, message: Message) -> NoticeReceipt:
+        tries = receipt.edits + 1
+        final_receipt = NoticeReceipt(channel=receipt.channel, ts=receipt.ts, shown=message_fingerprint(message))
         try:
-            await self.api.update(PostedMessage(receipt["channel"], receipt["ts"]), message)
+            await self.api.update(PostedMessage(receipt.channel, receipt.ts), message)
         except CALL_ERRORS as error:
             log.warning("slack.notice.unedited", notice=key, fault=error_code(error), tries=tries)
             if error_code(error) in PERMANENT_ERRORS or tries == MAX_TRIES:
                 return final_receipt
-            return {**receipt, "edits": tries}
+            return receipt.replace(edits=tries)
         return final_receipt
 
     async def _save_open(self, changes: Collection[str]) -> None:
@@ -317,7 +340,3 @@ def _is_group(notice: Notice) -> bool:
 def _pick_mention(notice: Notice) -> str:
     """The id to mention on the card. A user who gets a DM is only named there, to avoid a second notification."""
     return notice.slack if _is_group(notice) and not notice.quiet else ""
-
-
-def _is_settled(receipt: Mapping[str, Any]) -> bool:
-    return "tries" not in receipt and "edits" not in receipt

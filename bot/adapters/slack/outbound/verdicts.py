@@ -4,7 +4,6 @@ import time
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import Any
 
 import structlog
 from slack_sdk.errors import SlackApiError
@@ -31,6 +30,7 @@ from bot.engine.message_quota import HOUR
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import FleetHistory, StorePort
+from bot.engine.ports.stored_value import StoredValue
 from bot.engine.status import MAX_CHANGES, read_related
 
 log = structlog.get_logger()
@@ -52,6 +52,24 @@ HOSTS_PER_SECOND = 20
 
 LOCK_KEY = "verdicts"
 FindApprovers = Callable[[ChangeRecord], Awaitable[PendingApprovers]]
+
+
+class OpenRun(StoredValue):
+    """A run whose message still reports a fault."""
+
+    run: str
+    channel: str
+    hosts: Sequence[str]
+    at: str
+    """When a diagnosis last confirmed it."""
+    since: str = ""
+    """When it was posted."""
+    replaceable: bool = False
+    """Whether a later diagnosis of its hosts turns it into a link."""
+    widens: bool = False
+    """Whether more hosts with the same impact can be added to it."""
+    heard: bool = True
+    """Whether Slack notified the channel of it."""
 
 
 @dataclass
@@ -145,8 +163,16 @@ class VerdictMessages:
         if not (hosts := _list_hosts(verdict)):
             return
         now = format_timestamp(self.clock.now())
-        flags = {"replaceable": replaceable, "widens": accepts_hosts, "heard": notified}
-        entry = {"at": now, "since": now, "run": run, "channel": posted.channel, "hosts": hosts, **flags}
+        entry = OpenRun(
+            run=run,
+            channel=posted.channel,
+            hosts=hosts,
+            at=now,
+            since=now,
+            replaceable=replaceable,
+            widens=accepts_hosts,
+            heard=notified,
+        )
         async with self.locks.hold(LOCK_KEY):
             await self._save_open_runs({**await self._read_open_runs(), run: entry})
             await self._refresh(run)  # its fix may have advanced already
@@ -157,7 +183,7 @@ class VerdictMessages:
         impact_keys = {impact_key(cause) for cause in causes}
         async with self.locks.hold(LOCK_KEY):
             for run, entry in reversed((await self._read_open_runs()).items()):
-                notified = entry["channel"] == channel and entry.get("heard", True)
+                notified = entry.channel == channel and entry.heard
                 parent = await ParentMessage.read(self.store, run) if notified else None
                 if parent is None or not impact_keys <= {impact_key(cause) for cause in read_verdict(parent).causes}:
                     continue
@@ -165,9 +191,9 @@ class VerdictMessages:
                 if thread is not None and thread.ts != parent.ts:
                     continue  # a thread reply does not notify the channel
                 records = await self._read_changes(run, read_verdict(parent))
-                later_events = collect_events_since(parent, records, await self._read_faults(entry["hosts"]), now)
-                accepts_hosts = bool(entry.get("widens"))
-                is_recent = accepts_hosts and now - parse_timestamp(entry["since"]) < HOUR
+                later_events = collect_events_since(parent, records, await self._read_faults(entry.hosts), now)
+                accepts_hosts = entry.widens
+                is_recent = accepts_hosts and now - parse_timestamp(entry.since) < HOUR
                 if reports_impact(parent, causes, later_events, accepts_hosts=is_recent):
                     return run, accepts_hosts
         return "", False
@@ -184,7 +210,7 @@ class VerdictMessages:
                 self.store, run
             )
             if run in open_runs:
-                entry = {**open_runs[run], "at": format_timestamp(self.clock.now()), "hosts": _list_hosts(verdict)}
+                entry = open_runs[run].replace(at=format_timestamp(self.clock.now()), hosts=_list_hosts(verdict))
                 await self._save_open_runs({**open_runs, run: entry})
             await self._refresh(run)
 
@@ -210,7 +236,7 @@ class VerdictMessages:
     async def follow(self, record: ChangeRecord) -> None:
         async with self.locks.hold(LOCK_KEY):
             host_runs = [
-                run for run, entry in (await self._read_open_runs()).items() if record.change.host in entry["hosts"]
+                run for run, entry in (await self._read_open_runs()).items() if record.change.host in entry.hosts
             ]
             for run in dict.fromkeys((record.run, *record.later_runs, *host_runs)):
                 await self._refresh(run)
@@ -220,13 +246,13 @@ class VerdictMessages:
         if time.monotonic() < self._next_poll:
             return
         open_runs = await self._read_open_runs()
-        hosts = {host for entry in open_runs.values() for host in entry["hosts"]}
+        hosts = {host for entry in open_runs.values() for host in entry.hosts}
         self._next_poll = time.monotonic() + max(FAULTS_INTERVAL, len(hosts) / HOSTS_PER_SECOND)
         fault_states = {
             (fault.host, fault.fingerprint, fault.stage, fault.last) for fault in await self._read_faults(hosts)
         }
         changed_hosts = {host for host, *_ in fault_states - self._fault_states}
-        for run in [run for run, entry in open_runs.items() if not changed_hosts.isdisjoint(entry["hosts"])]:
+        for run in [run for run, entry in open_runs.items() if not changed_hosts.isdisjoint(entry.hosts)]:
             async with self.locks.hold(LOCK_KEY):
                 await self._refresh(run)
         self._fault_states = fault_states
@@ -248,9 +274,9 @@ class VerdictMessages:
         async with self.locks.hold(LOCK_KEY):
             open_runs = await self._read_open_runs()
             for run, entry in list(open_runs.items()):
-                if run == report.run or entry["channel"] != posted.channel or not checked_hosts & set(entry["hosts"]):
+                if run == report.run or entry.channel != posted.channel or not checked_hosts & set(entry.hosts):
                     continue
-                supersedes = replaces and entry["replaceable"] and checked_hosts.issuperset(entry["hosts"])
+                supersedes = replaces and entry.replaceable and checked_hosts.issuperset(entry.hosts)
                 newer_url = self.permalink(posted, thread) if supersedes else ""
                 try:
                     is_confirmed = await self._compare_one(run, report, newer_url, posted.ts)
@@ -258,7 +284,7 @@ class VerdictMessages:
                     log.warning("slack.verdict.later", run=run, fault=error_code(error))
                     continue  # the next diagnosis retries
                 if is_confirmed:
-                    open_runs[run] = {**entry, "at": format_timestamp(self.clock.now())}
+                    open_runs[run] = entry.replace(at=format_timestamp(self.clock.now()))
             await self._save_open_runs(open_runs)
 
     async def retire(self) -> None:
@@ -269,8 +295,8 @@ class VerdictMessages:
         self._last_retired_at = now
         async with self.locks.hold(LOCK_KEY):
             open_runs = await self._read_open_runs()
-            for run in [run for run, entry in open_runs.items() if now - parse_timestamp(entry["at"]) > RETIRE_AFTER]:
-                hosts_text = format_first_names(open_runs.pop(run)["hosts"], 2)
+            for run in [run for run, entry in open_runs.items() if now - parse_timestamp(entry.at) > RETIRE_AFTER]:
+                hosts_text = format_first_names(open_runs.pop(run).hosts, 2)
                 parent = await ParentMessage.read(self.store, run)
                 if parent is not None:
                     ended_heading = parent.ended or f"{hosts_text}: not checked in the last 24 hours"
@@ -368,14 +394,13 @@ class VerdictMessages:
     def permalink(self, posted: PostedMessage, thread: str = "") -> str:
         return build_permalink(self.api.me.url, posted.channel, posted.ts, thread)
 
-    async def _read_open_runs(self) -> dict[str, Mapping[str, Any]]:
+    async def _read_open_runs(self) -> dict[str, OpenRun]:
         stored_runs = await self.store.get_value(value_kinds.SLACK_OPEN, "runs") or {}
-        return {entry["run"]: entry for entry in stored_runs.get("runs", ())}
+        return {entry.run: entry for entry in map(OpenRun.model_validate, stored_runs.get("runs", ()))}
 
-    async def _save_open_runs(self, runs: Mapping[str, Mapping[str, Any]]) -> None:
-        await self.store.put_value(
-            value_kinds.SLACK_OPEN, "runs", {"runs": list(runs.values())[-MAX_TRACKED_MESSAGES:]}
-        )
+    async def _save_open_runs(self, runs: Mapping[str, OpenRun]) -> None:
+        newest_runs = list(runs.values())[-MAX_TRACKED_MESSAGES:]
+        await self.store.put_value(value_kinds.SLACK_OPEN, "runs", {"runs": [entry.dump() for entry in newest_runs]})
 
 
 def _list_hosts(verdict: Verdict) -> list[str]:
