@@ -30,16 +30,18 @@ function next_hops(   i, k, word, has_baseline, before, pending, ipv4, ipv6, rec
 }
 
 # Returns the IPv4 neighbors that are unresolved in both samples, separated by commas.
-function next_hops_ipv4(i, before, has_baseline,   path, line, word, unresolved_count, found) {
+function next_hops_ipv4(i, before, has_baseline,   path, line, word, unresolved_count, found, address, flags) {
   path = net(i, "arp")
   while ((getline line <path) > 0) {
     split(line, word)
-    if (word[3] != "0x0" || unresolved_count++ >= 100) continue
+    address = word[1]
+    flags = word[3]
+    if (flags != "0x0" || unresolved_count++ >= 100) continue
     if (SAMPLE == 1) {
       # any user can create namespaces with unresolved entries, and $CARRY is shared by all probes
-      if (i == OWN || next_hops_carried++ < NEXT_HOPS_MAX_CARRIED) carry("unresolved " ID[i] " " word[1])
-    } else if (!has_baseline || (ID[i], word[1]) in before) {
-      found = found "," word[1]
+      if (i == OWN || next_hops_carried++ < NEXT_HOPS_MAX_CARRIED) carry("unresolved " ID[i] " " address)
+    } else if (!has_baseline || (ID[i], address) in before) {
+      found = found "," address
     }
   }
   close(path)

@@ -1,7 +1,8 @@
 # Selects the NICs that are dropping packets or running at a low speed. The first sample only carries a baseline.
 
 # Requests the name of each selected NIC.
-function nics(   k, line, path, part, name, driver_of, lost, softnet_events, word, has_baseline, before, slow) {
+function nics(   k, line, path, part, name, driver_of, lost, softnet_events, word, has_baseline, before, slow,
+    drops, fifo_errors, squeezes) {
   for (path in ROWS) {
     if (path ~ /^\/sys\/class\/net\/[^\/]+\/device\/uevent$/ && split(path, part, "/")) {
       for (k = 1; k <= ROWS[path]; k++) {
@@ -13,13 +14,17 @@ function nics(   k, line, path, part, name, driver_of, lost, softnet_events, wor
     line = ROW["/proc/net/dev", k]
     sub(/:/, " ", line)
     split(line, word)
-    # These columns are the receive drops and FIFO errors.
-    if (word[1] in driver_of) lost[word[1]] = low_digits(word[5]) + low_digits(word[6])
+    name = word[1]
+    drops = word[5]
+    fifo_errors = word[6]
+    if (name in driver_of) lost[name] = low_digits(drops) + low_digits(fifo_errors)
   }
-  # The second and third columns count drops and time squeezes.
   path = "/proc/net/softnet_stat"
   for (k = 1; k <= ROWS[path]; k++) {
-    if (split(ROW[path, k], word)) softnet_events += nics_hexadecimal(word[2]) + nics_hexadecimal(word[3])
+    if (!split(ROW[path, k], word)) continue
+    drops = word[2]
+    squeezes = word[3]
+    softnet_events += nics_hexadecimal(drops) + nics_hexadecimal(squeezes)
   }
   if (SAMPLE == 1) {
     carry("nic all " softnet_events + 0)

@@ -25,14 +25,17 @@ function tcp_retransmits(   i, path, retransmitted, before, open) {
 }
 
 # Returns whether a connection has had at least three retransmissions.
-function tcp_retransmits_has_stalled(i, open,   k, path, line, word, found) {
+function tcp_retransmits_has_stalled(i, open,   k, path, line, word, found, timer, retransmits) {
   for (k = 0; k < 2 && open > 0 && !found; k++) {
     # slow, so skip IPv6 if IPv4 had all the connections
     path = net(i, k ? "tcp6" : "tcp")
     while (!found && (getline line <path) > 0) {
       if (line ~ / 01 [0-9A-F]+:[0-9A-F]+ 0/) {
         open--
-        found = split(line, word) && word[6] ~ /^01:/ && word[7] >= "00000003"
+        split(line, word)
+        timer = word[6]
+        retransmits = word[7]
+        found = timer ~ /^01:/ && retransmits >= "00000003"
       }
     }
     close(path)

@@ -27,15 +27,17 @@ function unix_queues(   i, k, found, asked, count, records) {
 
 # Returns whether an application listens on a unix socket in a namespace.
 # The sockets of systemd, D-Bus and container runtimes are on every host, and serve no application traffic.
-function unix_queues_has_server(i,   path, line, word, found) {
+function unix_queues_has_server(i,   path, line, word, found, flags, name) {
   if (short_unix_table(i) != "" && !index(short_unix_table(i), " 00010000 ")) return 0
   path = net(i, "unix")
   while (!found && (getline line <path) > 0) {
     if (index(line, " 00010000 ")) {
       # splitting every row is slow
       split(line, word)
-      found = word[4] == "00010000" && word[8] != "" &&
-        word[8] !~ /^(\/var)?\/run\/(systemd|dbus|udev|user|lvm|containerd|docker|crio)|^\/var\/lib\/kubelet|^\/tmp\/(ssh-|\.X11)|^@/
+      flags = word[4]
+      name = word[8]
+      found = flags == "00010000" && name != "" &&
+        name !~ /^(\/var)?\/run\/(systemd|dbus|udev|user|lvm|containerd|docker|crio)|^\/var\/lib\/kubelet|^\/tmp\/(ssh-|\.X11)|^@/
     }
   }
   close(path)
