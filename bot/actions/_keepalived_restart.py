@@ -6,6 +6,7 @@ Only a restart makes it add a real server that is missing from the kernel's tabl
 from collections.abc import Collection
 
 from bot.actions._common import require_facts, strip_service_suffix
+from bot.actions._service_effects import explain_missing_test, find_details
 from bot.actions._ssh_protection import USE_CONSOLE_ADVICE, read_ssh_connection
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
@@ -35,8 +36,8 @@ def restores_real_server(unit: str, snapshot: Snapshot) -> bool:
     )
 
 
-def add_failover(plan: Plan, snapshot: Snapshot) -> Plan | Refused:
-    """Name what the restart interrupts, or refuse if that may include an SSH session."""
+def add_failover(plan: Plan, unit: str, snapshot: Snapshot) -> Plan | Refused:
+    """Name what the restart interrupts, or refuse if that may include an SSH session or keepalived may not start."""
     connection = read_ssh_connection(snapshot)
     if isinstance(connection, Refused):
         return connection
@@ -45,6 +46,10 @@ def add_failover(plan: Plan, snapshot: Snapshot) -> Plan | Refused:
         return vrrp
     if vrrp.unseen:
         return _refuse(f"its virtual addresses are not all known ({vrrp.unseen[0]})")
+    if reason := explain_missing_test(find_details(unit, snapshot)):
+        return _refuse(f"its configuration cannot be tested first, because {reason}")
+    if vrrp.routing_blocks:
+        return _refuse(f"a restart removes its {' and '.join(vrrp.routing_blocks)}, which an SSH session may depend on")
     addresses = [address for instance in vrrp.instances for address in instance.addresses]
     if connection.port != 0 and addresses and connection.address in ("", *addresses):
         return _refuse("netdiag's own connection to this host may use one of its virtual addresses")

@@ -26,6 +26,17 @@ def find_details(name: str, snapshot: Snapshot) -> UnitDetails | None:
     return facts.units.get(name) if isinstance(facts, UnitDetailsFacts) else None
 
 
+def explain_missing_test(details: UnitDetails | None) -> str:
+    """Return why a service's configuration cannot be tested, or "" if it can."""
+    if details is None:
+        return "the service's details could not be read"
+    if details.software not in CONFIG_TESTS:
+        return "netdiag knows no test for this program"
+    if details.untestable:
+        return _UNTESTABLE_REASONS.get(details.untestable, "its files could not all be identified")
+    return ""
+
+
 def add_config_test(plan: Plan, name: str, snapshot: Snapshot, *, is_restart: bool = False) -> Plan:
     """Begin with the server's own test, or say that there is none. A stopped service has nothing to lose.
 
@@ -41,8 +52,7 @@ def add_config_test(plan: Plan, name: str, snapshot: Snapshot, *, is_restart: bo
         )
     if details is None or details.software not in CONFIG_TESTS:
         return add_missing_test(plan, "netdiag knows none for this program") if is_restart else plan
-    if details.untestable:
-        reason = _UNTESTABLE_REASONS.get(details.untestable, "its files could not all be identified")
+    if reason := explain_missing_test(details):
         return add_missing_test(plan, reason)
     # The host's limits know the service by its own name, not by an alias.
     service = details.server if details.name.endswith(".socket") else details.name

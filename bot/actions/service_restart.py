@@ -105,7 +105,9 @@ def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
         not_fixed=_NOT_FIXED,
     )
     adapted_plan = _adapt_to_service(restart_plan, unit)
-    return add_failover(adapted_plan, snapshot) if restores_server and isinstance(adapted_plan, Plan) else adapted_plan
+    if restores_server and isinstance(adapted_plan, Plan):
+        return add_failover(adapted_plan, name, snapshot)
+    return adapted_plan
 
 
 def _build_target_probe(changes: Sequence[ServiceParams]) -> Probe[UnitDetailsFacts]:

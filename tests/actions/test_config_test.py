@@ -1,4 +1,4 @@
-"""A restart first tests the configuration of a real nginx or HAProxy, in root mode and through the gate."""
+"""A restart first tests the configuration of a real server, in root mode and through the gate."""
 
 import subprocess
 from collections.abc import Callable, Iterator
@@ -19,12 +19,30 @@ NGINX = "nginx -e stderr -c /run/nginx.conf"
 HAPROXY = "haproxy -D -f /run/haproxy.cfg -f /run/conf -p /run/shop.pid"
 HTTPD = "/run/httpd -d /run -f /run/conf/httpd.conf"
 """Apache under its name on RHEL, whose configuration also sets ServerRoot."""
+KEEPALIVED = "keepalived -P -f /run/keepalived.conf -p /run/shop.pid"
 BOOT_SCRIPT = f"""
 mount -t tmpfs -o mode=755 run /run; mount -t tmpfs -o mode=755 init /etc/init.d
 umask 022; mkdir /run/conf; echo '# a site' >{SITE_CONFIG_PATH}
 echo 'pid /run/shop.pid; error_log stderr; events {{}} include conf/*.cfg;' >/run/nginx.conf
 printf 'global\\n maxconn 10\\nlisten shop\\n bind /run/shop.socket\\n' >/run/haproxy.cfg
+printf 'global_defs {{\\n script_user root\\n}}\\ninclude conf/*.cfg\\n' >/run/keepalived.conf
 cp "$(command -v apache2)" /run/httpd; ln -s /usr/lib/apache2/modules /run/modules; ip link set lo up
+ip link add v0 up type veth peer name v1; ip link set v1 up; ip address add 10.9.0.5/24 dev v0
+cat >>/run/keepalived.conf <<END
+vrrp_script healthy {{
+  script /bin/true
+}}
+vrrp_instance shop {{
+  interface v0
+  virtual_router_id 9
+  virtual_ipaddress {{
+    10.9.0.1
+  }}
+  track_script {{
+    healthy
+  }}
+}}
+END
 cat >/run/conf/httpd.conf <<END
 ServerRoot "/run"
 LoadModule mpm_event_module modules/mod_mpm_event.so
@@ -53,7 +71,7 @@ def host(request: pytest.FixtureRequest) -> Iterator[Host]:
     with subprocess.Popen(boot, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as namespace_process:
         assert namespace_process.stdout
         assert namespace_process.stdout.readline() == b"ready\n"
-        yield Host(("nsenter", "-t", str(namespace_process.pid), "-m"))
+        yield Host(("nsenter", "-t", str(namespace_process.pid), "-m", "-n"))
 
 
 def plan_restart(host: Host) -> Plan:
@@ -113,3 +131,28 @@ def test_plan_explains_why_the_config_test_is_skipped(host: Host, edit: str, rea
     plan = plan_restart(host)
     assert plan.steps == (("service", "shop", "restart"),)
     assert (reason in plan.does, "configuration not tested" in plan.impact) == (True, True)
+
+
+@pytest.mark.needs("keepalived")
+@pytest.mark.parametrize("host", [KEEPALIVED], indirect=True, ids=["keepalived"])
+@pytest.mark.parametrize(("site", "is_valid"), [("# a site", True), ("unfinished {", False)])
+def test_keepalived_is_tested_although_it_warns_about_script_security(
+    host: Host, apply: Callable[[Plan], HostResponse], site: str, is_valid: bool
+) -> None:
+    plan = plan_restart(host)
+    assert plan.steps[0] == (TEST_CONFIG_COMMAND, "shop")
+    old_pid = host.run(f"echo '{site}' >{SITE_CONFIG_PATH}; cat /run/shop.pid")
+    response = apply(plan)
+    assert isinstance(response, Applied if is_valid else FailedOnHost), response
+    assert (host.run('kill -0 "$(cat /run/shop.pid)" && cat /run/shop.pid') != old_pid) == is_valid
+
+
+@pytest.mark.needs("keepalived")
+@pytest.mark.parametrize("host", [KEEPALIVED], indirect=True, ids=["keepalived"])
+@pytest.mark.parametrize(
+    ("site", "reason"),
+    [("includer ../app/a.conf", "another user can modify"), ("include {a,b}.conf", "could not all be identified")],
+)
+def test_the_includes_of_keepalived_are_checked(host: Host, site: str, reason: str) -> None:
+    host.run(f"install -d -o 4242 /run/app; echo '{site}' >{SITE_CONFIG_PATH}")
+    assert reason in plan_restart(host).does

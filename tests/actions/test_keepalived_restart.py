@@ -7,8 +7,10 @@ import pytest
 from bot.actions._service import ServiceParams
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
+from bot.core.change.config_test import TEST_CONFIG_COMMAND
 from bot.probes.ipvs.facts import AbsentServer, Service
 from bot.probes.logins import Login, LoginsFacts
+from bot.probes.unit_details import UnitDetails, UnitDetailsFacts
 from bot.probes.units import Unit
 from tests.support.action_cases import (
     CATALOG,
@@ -24,7 +26,10 @@ UNIT = "keepalived.service"
 VIP = "10.9.0.1"
 
 
-def plan(action: str, *, healthy=True, address="10.9.0.5", unseen="", login="10.9.0.5") -> Plan | Refused:
+def plan(
+    action: str, *, healthy=True, address="10.9.0.5", unseen="", login="10.9.0.5", blocks=(), **details: str
+) -> Plan | Refused:
+    unit_details = make_blank_facts(UnitDetails, **{"name": UNIT, "software": "keepalived", **details})
     absent = AbsentServer(address="10.0.2.2:80", configured_at="lvs.conf:3", accepts=True, healthy=healthy)
     service = make_blank_facts(Service, netns="4026531840", absent_servers=[absent])
     units = make_units_facts("systemd", {"address": address})
@@ -33,7 +38,10 @@ def plan(action: str, *, healthy=True, address="10.9.0.5", unseen="", login="10.
         "logins": LoginsFacts(logins=[Login(peer="10.9.0.77", source=login, device="eth0")]),
         "units": units.model_copy(update={"units": {UNIT: Unit(name=UNIT, active=True, main_pid=24, invocation="5c")}}),
         "ipvs": make_ipvs_facts("keepalived", keepalived_unit=UNIT).model_copy(update={"services": [service]}),
-        "keepalived": KEEPALIVED.model_copy(update={"instances": instances, "unseen": [unseen] if unseen else []}),
+        "keepalived": KEEPALIVED.model_copy(
+            update={"instances": instances, "unseen": [unseen] if unseen else [], "routing_blocks": list(blocks)}
+        ),
+        "unit_details": UnitDetailsFacts(units={UNIT: unit_details}),
     }
     snapshot = make_snapshot({})
     outcomes = {**snapshot.outcomes, **{name: (value,) for name, value in facts.items()}}
@@ -64,3 +72,16 @@ def test_anything_else_is_refused(action: str, healthy: bool, address: str, unse
 
 def test_the_session_of_another_administrator_is_protected() -> None:
     assert "an SSH session from 10.9.0.77" in plan("service.restart", login=VIP).reason
+
+
+def test_the_configuration_is_tested_first() -> None:
+    assert plan("service.restart").steps[0] == (TEST_CONFIG_COMMAND, UNIT)
+
+
+@pytest.mark.parametrize("details", [{"untestable": "untrusted"}, {"software": ""}], ids=["untrusted", "earlier gate"])
+def test_an_untested_configuration_is_refused(details: dict[str, str]) -> None:
+    assert "cannot be tested" in plan("service.restart", **details).reason
+
+
+def test_routes_that_a_session_may_depend_on_are_protected() -> None:
+    assert "removes its virtual_routes" in plan("service.restart", blocks=["virtual_routes"]).reason

@@ -64,6 +64,10 @@ class Director:
         write = f'mkdir -p /etc/keepalived/conf.d; printf %s "$1" >{MAIN_CONFIG}; printf %s "$2" >{INCLUDED_CONFIG}\n'
         await self.sh(write + START, GLOBALS % setting, self.fleet.fill(SERVICE % server))
 
+    async def install_init_script(self) -> None:
+        script = await asyncio.to_thread(INIT_SCRIPT.read_text)  # demo hosts start with an empty /etc/init.d
+        await self.sh(f'printf %s "$1" >{INIT_SCRIPT}; chmod 755 {INIT_SCRIPT}', script)
+
     async def stale_weight(self) -> str | None:
         row = (await read_real_servers(self.fleet, 7000)).get(self.fleet.fill("@BACK@.223:8000"))
         return row and row[-1]
@@ -205,8 +209,7 @@ async def test_the_printed_commands_show_the_source_that_rp_filter_drops(directo
 
 @pytest.mark.parametrize("removal", ["ipvsadm -d -t @NET@.220:7000 -r @BACK@.222:6379", "ipvsadm -C"])
 async def test_a_restart_restores_a_healthy_server_that_is_missing(director: Director, removal: str) -> None:
-    script = await asyncio.to_thread(INIT_SCRIPT.read_text)  # demo hosts start with an empty /etc/init.d
-    await director.sh(f'printf %s "$1" >{INIT_SCRIPT}; chmod 755 {INIT_SCRIPT}', script)
+    await director.install_init_script()
     await director.start()
     await director.sh(removal)
     assert not await director.serves_everyone()
@@ -214,3 +217,20 @@ async def test_a_restart_restores_a_healthy_server_that_is_missing(director: Dir
     record = await director.netdiag.apply_fix(report, "ipvs-no-real-servers")
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     assert await director.serves_everyone()
+
+
+async def test_a_restart_is_safe_from_a_broken_configuration_and_spares_routes(director: Director) -> None:
+    await director.install_init_script()
+    await director.start()
+    pid = await director.sh("ipvsadm -d -t @NET@.220:7000 -r @BACK@.222:6379; cat /run/keepalived.pid")
+    report = await director.netdiag.diagnose("lb-1", "ipvs")
+    await director.sh(f"echo 'unfinished {{' >>{MAIN_CONFIG}")
+    record = await director.netdiag.apply_fix(report, "ipvs-no-real-servers")
+    assert record.state is ChangeState.FAILED
+    assert "the configuration test found an error" in record.reason
+    assert await director.sh('kill -0 "$(cat /run/keepalived.pid)" && cat /run/keepalived.pid') == pid
+
+    await director.sh(f"sed -i '$c static_routes {{\\n 10.99.0.0/24 dev lo\\n}}' {MAIN_CONFIG}")
+    report = await director.netdiag.diagnose("lb-1", "ipvs")
+    assert not report.proposals
+    assert "a restart removes its static_routes" in report.model_dump_json()

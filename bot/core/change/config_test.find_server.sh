@@ -5,7 +5,7 @@
 name_software() {
   case ${program##*/} in
     nginx | openresty) software=nginx ;;
-    haproxy | httpd | sshd | memcached) software=${program##*/} ;;
+    haproxy | httpd | sshd | memcached | keepalived) software=${program##*/} ;;
     php-fpm | php-fpm[0-9]*) software=php-fpm ;;
     apachectl | apache2ctl) software=apache ;;
     redis-server | valkey-server) software=redis ;;

@@ -16,11 +16,15 @@ CONFIG_TESTS = {
     "sshd": "sshd -t",
     "apache": "apachectl -t",
     "httpd": "httpd -t",
+    "keepalived": "keepalived -t",
 }
 """The test of each kind of server, as the card names it."""
 
 _RUN_TEST_SCRIPT = read_script(
-    __name__, "config_test.run.sh", LIST_LOADED=read_script(__name__, "config_test.list_loaded.awk")
+    __name__,
+    "config_test.run.sh",
+    LIST_LOADED=read_script(__name__, "config_test.list_loaded.awk"),
+    LIST_KEEPALIVED_INCLUDES=read_script(__name__, "config_test.list_keepalived_includes.awk"),
 )
 
 FIND_SERVER = read_script(

@@ -83,7 +83,7 @@ check_includes() {
   for file in $files; do
     case $file in */"$DIRECTORY_PATTERN") includes=$includes$IFS$file ;; *) readable=$readable$IFS$file ;; esac
   done
-  loaded=$(awk "$LIST_LOADED" /dev/null $readable) || skip unresolved
+  loaded=$(awk "$list_includes" /dev/null $readable) || skip unresolved
   for line in $loaded; do
     case $line in
       script) skip script ;;
@@ -97,7 +97,7 @@ check_includes() {
 }
 
 set -f
-DIRECTORY_PATTERN='*' options='' include_directory='' module_directory=
+DIRECTORY_PATTERN='*' list_includes=$LIST_LOADED options='' include_directory='' module_directory=
 require_trusted "$program" ''
 require_trusted "$directory" ''
 # The test always names the configuration, so that it loads exactly the files that were checked.
@@ -155,6 +155,15 @@ case $software in
     module_directory=$include_directory options=-t$IFS-d$IFS$include_directory$IFS-f$IFS$configs
     keep_option -D
     ;;
+  keepalived)
+    # These options select the configuration, and list_option does not find them in a group such as -nf.
+    ! printf '%s\n' "$input" | grep -qE '^arg -[^-fis][A-Za-z]*[fis]' || skip unresolved
+    case $program in /usr/sbin/* | /usr/bin/* | /sbin/*) prefix= ;; *) prefix=${program%/*/*} ;; esac
+    configs=$(list_option '-f|--use-file') list_includes=$LIST_KEEPALIVED_INCLUDES
+    configs=${configs:-$prefix/etc/keepalived/keepalived.conf}
+    options=-t$IFS-f$IFS$configs
+    for option in -i --config-id -s --namespace; do keep_option "$option"; done
+    ;;
 esac
 [ -n "$configs" ] || skip unresolved
 for config in $configs; do
@@ -170,4 +179,10 @@ for line in $input; do
   # shellcheck disable=SC2163 # the line is an assignment
   case $line in env\ *) export "${line#env }" ;; esac
 done
-"$@" </dev/null || exit 1
+[ "$software" = keepalived ] || {
+  "$@" </dev/null || exit 1
+  exit 0
+}
+# keepalived runs scripts without enable_script_security, but its test then returns 6, which also hides other errors.
+messages=$("$@" </dev/null 2>&1) && exit 0
+[ $? = 6 ] && ! printf '%s\n' "$messages" | grep -qv 'SECURITY VIOLATION .* but script_security not enabled' || exit 1

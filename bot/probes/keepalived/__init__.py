@@ -28,7 +28,7 @@ from bot.probes._shared.cgroup import parse_cgroup
 from bot.probes._shared.derived import DerivedFacts
 from bot.probes._shared.keepalived_files import ParseBudget
 from bot.probes._shared.text import InNamespace, elapsed_seconds, parse_number, parse_start_time, require_evidence
-from bot.probes.keepalived.config import STANDARD_GROUPS, VirtualRouter, parse_routers
+from bot.probes.keepalived.config import STANDARD_GROUPS, VirtualRouter, list_routing_blocks, parse_routers
 from bot.probes.keepalived.reading import (
     KeepalivedReading,
     NamespaceAddresses,
@@ -162,6 +162,9 @@ class KeepalivedFacts(PartialFacts):
     """Share of the visit in which some process was waiting for a CPU, 0 to 1 (/proc/pressure/cpu); 0 if unknown."""
     instances: list[VrrpInstance]
     """Virtual routers by namespace, then in the order of the configuration."""
+    routing_blocks: list[str] = []  # noqa: RUF012 - pydantic copies defaults
+    """Blocks of the configuration whose routes, rules or addresses keepalived removes when it stops, other than virtual
+    addresses: "virtual_routes", "virtual_rules", "static_routes", "static_rules" or "static_ipaddress"."""
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFacts:
@@ -228,6 +231,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFa
             3,
         ),
         instances=[instance for pid in sorted(instances_by_pid) for instance in instances_by_pid[pid]],
+        routing_blocks=sorted(set().union(*map(list_routing_blocks, first_reading.files.values()))),
         unseen=list(unread_reason_by_pid.values()),
     )
 

@@ -14,12 +14,13 @@ from bot.probes._shared.keepalived_files import (
     read_statements,
 )
 
-__all__ = ["MAX_FILES", "MAX_LINES", "MAX_NESTING_DEPTH", "VirtualRouter", "parse_routers"]
+__all__ = ["MAX_FILES", "MAX_LINES", "MAX_NESTING_DEPTH", "VirtualRouter", "list_routing_blocks", "parse_routers"]
 
 MAX_LIST_ENTRIES = 256
 """Limit on the virtual addresses of one instance, on its peers, and on what it tracks."""
 STANDARD_GROUPS = ("224.0.0.18", "ff02::12")
 _VIP_BLOCKS = frozenset({"virtual_ipaddress", "virtual_ipaddress_excluded"})
+_ROUTING_BLOCK = re.compile(r"\b(?:(?:virtual|static)_(?:routes|rules)|static_ipaddress)\b")
 _TRACK_BLOCKS = frozenset({"track_script", "track_process", "track_interface", "track_file", "track_bfd"})
 
 
@@ -95,6 +96,11 @@ def parse_routers(files: Mapping[str, str], main: str, budget: ParseBudget | Non
                 ]
                 routers.append(current_router)
     return routers
+
+
+def list_routing_blocks(files: Mapping[str, str]) -> set[str]:
+    """Return the keywords with which the files configure routes, rules and static addresses."""
+    return {keyword for text in files.values() for keyword in _ROUTING_BLOCK.findall(text)}
 
 
 def _apply_setting(router: VirtualRouter, block: str, words: Sequence[str]) -> None:

@@ -7,7 +7,7 @@
   function is_setting(word) {
     return word ~ /^(include[a-z]?|vrrp_(instance|version)|interface|virtual_router_id|priority|version|advert_int)$/ ||
       word ~ /^(use_vmac|nopreempt|virtual_ipaddress(_excluded)?|unicast_peer|track_[a-z]+)$/ ||
-      word ~ /^(vrrp_mcast_group[46]|mcast_dst_ip)$/
+      word ~ /^(vrrp_mcast_group[46]|mcast_dst_ip|(virtual|static)_(routes|rules)|static_ipaddress)$/
   }
   # Prints the allowed part of a statement without braces.
   function print_statement(text,   word) {
