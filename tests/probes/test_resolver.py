@@ -94,6 +94,16 @@ def test_a_slow_first_response_is_measured_again_and_a_slow_server_stays_slow(tm
     assert server.milliseconds >= 140
 
 
+@pytest.mark.parametrize("path", ["nslookup"], indirect=True)
+def test_the_start_up_of_nslookup_is_not_part_of_the_response_time(path: str, tmp_path: Path) -> None:
+    nslookup = Path(path, "nslookup")
+    nslookup.unlink()
+    nslookup.write_text(f'#!/bin/sh\nsleep 1.5\nexec {shutil.which("busybox")} nslookup "$@"\n')
+    nslookup.chmod(0o755)
+    server = run_probe(tmp_path, "nameserver 127.0.0.9\n", "127.0.0.9=all", path).servers[0]
+    assert server.milliseconds < 1_500
+
+
 STUB_RESOLVER_CONFIGS = {
     "/run/systemd/resolve/resolv.conf": "nameserver 192.0.2.1\nnameserver 192.0.2.7\n",
     "/run/NetworkManager/no-stub-resolv.conf": "# by NetworkManager\nnameserver 192.0.2.1\nnameserver 192.0.2.7\n",

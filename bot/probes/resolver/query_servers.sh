@@ -56,15 +56,27 @@ elif command -v nslookup >/dev/null; then
     code=$(parse_rcode "$(timeout 2 nslookup $options "$name" "$address" 2>&1)")
     [ -z "$code" ] || echo "$label $address $code"
   }
+  # Sets $response to the output of nslookup, and $elapsed to its run time in milliseconds.
+  # Arguments: those of nslookup.
+  time_nslookup() {
+    read -r up rest </proc/uptime
+    began=$((${up%.*} * 100 + 1${up#*.} - 100))
+    response=$(timeout 3 nslookup "$@" 2>&1)
+    read -r up rest </proc/uptime
+    elapsed=$(((${up%.*} * 100 + 1${up#*.} - 100 - began) * 10))
+  }
+  # Lowers $elapsed by the time that nslookup needs without a query, which can be a second on a busy host.
+  subtract_start_up() {
+    total=$elapsed
+    time_nslookup -version
+    elapsed=$((total > elapsed ? total - elapsed : 0))
+  }
   for server in $servers; do
     case $server in own=*) continue ;; esac
     {
-      read -r up rest </proc/uptime
-      began=$((${up%.*} * 100 + 1${up#*.} - 100))
-      response=$(timeout 3 nslookup "$random_label.example.com" "${server#behind=}" 2>&1)
+      time_nslookup "$random_label.example.com" "${server#behind=}"
       code=$(parse_rcode "$response")
-      read -r up rest </proc/uptime
-      elapsed=$(((${up%.*} * 100 + 1${up#*.} - 100 - began) * 10))
+      [ -z "$code" ] || [ "$elapsed" -lt 100 ] || subtract_start_up
       case $server,$code,$response in
         behind=*,,*nreachable*) echo "behind ${server#*=} unreachable" ;;
         behind=*,,*) echo "behind ${server#*=} silent" ;;
