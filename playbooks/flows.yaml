@@ -7,6 +7,7 @@ findings:
   - id: udp-flow-stale
     title: Stale UDP conntrack entry
     keywords: [conntrack, stale NAT]
+    protocol: udp
     each: tracked_flows.translated
     as: f
     let:
@@ -99,6 +100,7 @@ findings:
   - id: ipvs-udp-flow-kept
     title: UDP clients are stuck on a drained or removed real server
     keywords: [expire_nodest_conn, LVS]
+    protocol: udp
     applies: size(ipvs.services) > 0 || not_applicable("this host has no IPVS services")
     each: ipvs.left_flows
     as: f

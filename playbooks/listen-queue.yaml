@@ -13,6 +13,7 @@ params:
     description: report clients that wait longer than this to be accepted
     default: 5s
     min: 1
+protocol: tcp
 probes: [listen_queues, tcp_ext, sysctl_net, netns]
 
 findings:

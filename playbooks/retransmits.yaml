@@ -8,6 +8,7 @@ params:
     default: 1
     min: 0.01
     max: 100
+protocol: tcp
 probes: [tcp_ext, tcp_retransmits, netns]
 
 findings:

@@ -7,6 +7,7 @@ params:
     description: how long a server must have been silent
     default: 30s
     min: 1
+protocol: tcp
 probes: [silent_peers, netns]
 
 findings:

@@ -7,6 +7,7 @@ params:
     description: how many SYN cookies per second count as too many
     default: 1
     min: 0
+protocol: tcp
 probes: [tcp_ext, listen_queues, sysctl_net, netns]
 
 findings:

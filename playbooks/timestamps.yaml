@@ -1,6 +1,7 @@
 name: timestamps
 title: TCP timestamps
 description: Is tcp_tw_recycle dropping connections from clients behind NAT?
+protocol: tcp
 probes: [tcp_ext, sysctl_net, netns]
 
 findings:

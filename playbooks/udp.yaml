@@ -7,6 +7,7 @@ params:
     description: how many dropped packets per second count as too many
     default: 1
     min: 0
+protocol: udp
 probes: [udp_sockets, tcp_ext, netns, sysctl_net]
 
 findings:

@@ -1,13 +1,12 @@
 """Selects the faults in a host's diagnosis that bear on one connection, by the scope of each finding."""
 
-import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from enum import IntEnum, auto
 
 from bot.core.path.answer import HopFlow, PathHop
 from bot.core.path.observed import CONNECTIONS_FAILING, is_observation, namespace_of_finding
-from bot.core.playbook.playbook import Playbook
+from bot.core.playbook.playbook import FindingCheck, Playbook
 from bot.core.report.fingerprint import scopes_agree
 from bot.core.report.report import SEVERITY_RANK, Finding, Severity
 
@@ -16,7 +15,6 @@ _NAMESPACE_KEYS = frozenset({"netns", "family", "table", "cpu", "queue", *_INTER
 """A scope with any other key, such as `clock` or `server`, is about something else than the namespace's traffic."""
 _TRAFFIC_SYMPTOMS = frozenset({CONNECTIONS_FAILING, "retransmission-spike"})
 _WILDCARDS = ("*", "0.0.0.0", "::")  # noqa: S104
-_WORDS_BY_PROTOCOL = {"udp": {"udp"}, "tcp": {"tcp", "syn", "accept", "acceptors", "listen", "timestamps"}}
 
 
 class Bearing(IntEnum):
@@ -59,7 +57,9 @@ def list_faults(
     if flow is None:
         return []
     problems = _list_problems(findings)
-    candidates = [finding for finding in problems if _is_in_namespace(finding, hop) and _has_protocol(finding, flow)]
+    candidates = [
+        finding for finding in problems if _is_in_namespace(finding, hop) and _has_protocol(finding, flow, playbooks)
+    ]
     on_listener = [finding for finding in candidates if _is_about_listener(finding, flow)]
     servers = {*processes, *(finding.scope.get("process") for finding in on_listener)} - {None, ""}
     failures = [finding for finding in on_listener if _is_critical(finding) or _has_measured_impact(finding)]
@@ -95,7 +95,7 @@ def find_same_fault(
     """The host's finding that `explains` the cause of a trace, and the fault that it belongs to."""
     problems = _list_problems(findings)
     for finding in problems:
-        names_cause = cause.id in _list_explained(finding, playbooks) and scopes_agree(finding.scope, cause.scope)
+        names_cause = cause.id in _find_check(finding, playbooks).explains and scopes_agree(finding.scope, cause.scope)
         names_socket = bool(finding.scope.keys() & {"local", "service"})
         is_same_socket = not names_socket or (hop.flow is not None and _is_about_listener(finding, hop.flow))
         if names_cause and is_same_socket and _is_same_backend(finding, cause) and _is_in_namespace(finding, hop):
@@ -126,8 +126,8 @@ def _list_symptoms(root: Finding, problems: Sequence[Finding]) -> list[Finding]:
     return [finding for finding in problems if finding.explained_by == root.fingerprint]
 
 
-def _list_explained(finding: Finding, playbooks: Mapping[str, Playbook]) -> Collection[str]:
-    return next(check.explains for check in playbooks[finding.playbook].checks if check.id == finding.id)
+def _find_check(finding: Finding, playbooks: Mapping[str, Playbook]) -> FindingCheck:
+    return next(check for check in playbooks[finding.playbook].checks if check.id == finding.id)
 
 
 def _is_critical(finding: Finding) -> bool:
@@ -140,7 +140,7 @@ def _has_measured_impact(finding: Finding) -> bool:
 
 def _breaks_traffic(finding: Finding, playbooks: Mapping[str, Playbook]) -> bool:
     """A degraded bond or a nearly full table is critical too, but does not make a connection fail."""
-    return not is_observation(finding) and not _TRAFFIC_SYMPTOMS.isdisjoint(_list_explained(finding, playbooks))
+    return not is_observation(finding) and not _TRAFFIC_SYMPTOMS.isdisjoint(_find_check(finding, playbooks).explains)
 
 
 def _is_in_namespace(finding: Finding, hop: PathHop) -> bool:
@@ -151,13 +151,11 @@ def _is_in_namespace(finding: Finding, hop: PathHop) -> bool:
     return namespace_of_finding(finding) == hop.namespace
 
 
-def _has_protocol(finding: Finding, flow: HopFlow) -> bool:
+def _has_protocol(finding: Finding, flow: HopFlow, playbooks: Mapping[str, Playbook]) -> bool:
     """A DNS server has the same port for TCP and UDP, and most scopes do not say which socket is meant."""
-    if protocol := finding.scope.get("protocol") or finding.evidence.get("protocol"):
-        return str(protocol).lower() == flow.protocol
-    words = re.split(r"\W+", f"{finding.playbook} {finding.id}")
-    protocols = [protocol for protocol, names in _WORDS_BY_PROTOCOL.items() if not names.isdisjoint(words)]
-    return not protocols or flow.protocol in protocols
+    measured = finding.scope.get("protocol") or finding.evidence.get("protocol")
+    protocol = measured or _find_check(finding, playbooks).protocol
+    return not protocol or str(protocol).lower() == flow.protocol
 
 
 def _is_about_listener(finding: Finding, flow: HopFlow) -> bool:

@@ -237,6 +237,8 @@ class FindingSpec(FrozenModel):
     """A heading. Default: the playbook's title."""
     keywords: tuple[str, ...] = ()
     """Other terms for the finding, such as `oom`. `manual`, `silence` and `history` accept them instead of the ID."""
+    protocol: Literal["tcp", "udp"] | None = None
+    """The only protocol that it can affect. `netdiag path` ignores it for the other one. Default: the playbook's."""
     applies: CelSource | None = None
     """CEL: whether the host has what this finding is about. It works like the playbook's `applies`, and replaces it."""
     each: CelSource | None = None
@@ -354,6 +356,8 @@ class PlaybookSpec(FrozenModel):
     """Values that the inventory can set under `expect`. Expressions see them as `expect.NAME`."""
     probes: tuple[str, ...] = Field(min_length=1)
     """Names of the probes whose facts the expressions use."""
+    protocol: Literal["tcp", "udp"] | None = None
+    """The `protocol` of its findings."""
     on_path: tuple[Role, ...] = ()
     """The roles on a connection's path for which `netdiag path` runs this playbook."""
     on_request: bool = False

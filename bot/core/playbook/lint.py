@@ -207,6 +207,7 @@ def _compile_finding(
         past=past,
         traits=finding_spec.traits,
         keywords=finding_spec.keywords,
+        protocol=finding_spec.protocol or spec.protocol,
         applies=own_applies_condition or applies,
         inspect=compile_inspect(checker, path, finding_spec, variable_types),
         incomplete_checks=incomplete.checks if incomplete else (),

@@ -133,6 +133,8 @@ class FindingCheck:
     applies: Condition | None = None
     inspect: tuple[InspectRule, ...] = ()
     incomplete_checks: tuple[str, ...] = ()
+    protocol: str | None = None
+    """The only protocol that the finding can affect."""
     """The checks that do not count as passed while this finding is present."""
     keep_open: Condition | None = None
     """Whether the open faults of those checks stay open."""

@@ -1,0 +1,31 @@
+"""A host's finding only answers for a connection of the protocol that it can affect."""
+
+import pytest
+
+from bot.core.path.answer import HopFlow, HopState, PathHop
+from bot.core.path.host_faults import list_faults
+from bot.core.report.report import Finding, Role, Severity
+from tests.playbooks.shipped import load_shipped
+
+
+@pytest.mark.parametrize("protocol", ["tcp", "udp"])
+@pytest.mark.parametrize(
+    ("playbook", "finding_id", "evidence", "affected"),
+    [
+        ("udp", "udp-receive-drops", {}, {"udp"}),
+        ("acceptors", "acceptor-throttled", {}, {"tcp"}),
+        ("traffic", "server-at-own-limit", {}, {"tcp"}),
+        ("progress", "process-stalled", {"protocol": "udp"}, {"udp"}),
+        ("socket-fds", "descriptor-leak", {}, {"tcp", "udp"}),
+    ],
+)
+def test_a_fault_of_the_other_protocol_is_ignored(
+    playbook: str, finding_id: str, evidence: dict[str, str], affected: set[str], protocol: str
+) -> None:
+    flow = HopFlow(netns="1", address="10.0.0.53", port=53, protocol=protocol, is_local=True)
+    hop = PathHop(host="dns-1", role=Role.SERVER, state=HopState.OK, summary="", flow=flow)
+    finding = Finding(
+        id=finding_id, playbook=playbook, severity=Severity.CRITICAL, summary="", cause="", fingerprint="f1",
+        scope={"process": "named", "local": "10.0.0.53:53"}, evidence=evidence,
+    )  # fmt: skip
+    assert bool(list_faults(hop, [finding], load_shipped())) == (protocol in affected)
