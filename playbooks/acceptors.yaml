@@ -8,8 +8,11 @@ params:
     optional: true
     min: 1
     max: 65535
+protocol: tcp
 probes: [acceptors, listen_queues, left_open]
 
+# `left_open` decides whether a queue has stalled, and the state of the threads only says why. A gate or recording of
+# 0.4 has no such test, so the state has to hold for most threads, or for all processes.
 findings:
   - id: acceptor-blocked
     title: Process is blocked in the kernel
@@ -20,9 +23,12 @@ findings:
       queues: listen_queues.listeners.filter(q, q.inode == a.inode)
       q: queues[0]
       file_server: a.blocked_in.startsWith("nfs") || a.blocked_in.startsWith("rpc_") || a.blocked_in.contains("fuse")
+      stalled: >-
+        left_open.stalled.filter(s, s.certain && s.kind == "tcp-listener" && s.netns == q.netns && s.port == q.port)
     where: queues.size() > 0 && (params.port == null || q.port == params.port)
-    # Requires half of the threads in all three samples, so that one thread writing a log does not count.
-    when: a.blocked > 0 && a.blocked * 2 >= a.threads && !a.stopped
+    when: >-
+      a.blocked > 0 && !a.stopped
+      && (left_open.watched ? stalled.exists(s, s.has_clients_waiting) : a.blocked * 2 >= a.threads)
     severity: critical
     scope: {netns: q.netns, process: q.process, local: q.local, pid: a.pid}
     summary:
@@ -82,7 +88,7 @@ findings:
       - close-wait-leak
       - tcp-socket-leak
     notes:
-      - "A single thread that is writing a log is not reported. netdiag requires at least half of the threads to be blocked throughout the check."
+      - A process that is still accepting connections is not reported, whatever the state of its threads.
       - "An idle process is not reported, because it is in interruptible sleep (state S)."
       - A stopped process is reported as `acceptor-stopped`.
     sources:
@@ -96,10 +102,11 @@ findings:
     let:
       queues: listen_queues.listeners.filter(q, q.inode == a.inode)
       q: queues[0]
-      # The socket is still served as long as any other process accepts from it.
+      stalled: >-
+        left_open.stalled.filter(s, s.certain && s.kind == "tcp-listener" && s.netns == q.netns && s.port == q.port)
       all_stopped: acceptors.acceptors.filter(o, o.inode == a.inode).all(o, o.stopped)
     where: queues.size() > 0 && (params.port == null || q.port == params.port)
-    when: a.stopped && all_stopped
+    when: "a.stopped && (left_open.watched ? size(stalled) > 0 : all_stopped)"
     whole: true
     severity: critical
     scope: {netns: q.netns, process: q.process, local: q.local, pid: a.pid}
@@ -145,7 +152,7 @@ findings:
       - close-wait-leak
       - tcp-socket-leak
     notes:
-      - A process that is paused now and then is not reported. It must not run at all for three seconds.
+      - A process that is paused now and then is not reported if it accepts a connection within five seconds.
       - A stopped standby worker is not reported while other processes still accept from the same socket.
     sources:
       - "proc_pid_stat(5), states T and t; cgroup.freeze in https://docs.kernel.org/admin-guide/cgroup-v2.html"

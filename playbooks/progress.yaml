@@ -79,6 +79,9 @@ findings:
       unread_bytes: {value: "is_listener ? null : q.waiting", label: Unread, unit: bytes}
       watched_seconds: {value: q.seconds, label: Watched for, unit: seconds}
       longest_wait: {value: "q.longest_wait > 0 ? q.longest_wait : null", label: Longest wait, unit: seconds}
+      protocol:
+        value: 'q.kind.startsWith("unix") || q.kind.endsWith("outgoing") ? null : dyn(q.kind == "udp" ? "udp" : "tcp")'
+        label: Protocol
       stalled: {value: "siblings.map(s, s.address).distinct().take(10)", label: Addresses}
     inspect:
       - run: ps -L -p {q.pid} -o tid,stat,pcpu,wchan:30,comm
@@ -120,7 +123,7 @@ findings:
         A server that is not accepting while data moves on its open connections is busy or at a limit, and is reported as
         `clients-not-accepted`.
       - >-
-        netdiag watches the host and 16 containers with traffic, each with at most 20,000 sockets. Unix sockets need the
-        kernel's unix_diag.
+        netdiag watches the host and 16 containers with traffic, and above 20,000 sockets only their TCP listeners. Unix
+        sockets need the kernel's unix_diag.
     sources:
       - Recv-Q, bytes_received and lastrcv in ss(8); /proc/net/udp in proc_net(5)

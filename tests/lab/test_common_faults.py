@@ -423,6 +423,14 @@ for client in crowd:
 while True:
     time.sleep(600)
 """
+SLOW_QUEUE_SERVER = FULL_QUEUE_SERVER.replace(
+    "    time.sleep(600)",
+    """    time.sleep(1)
+    crowd += [server.accept(), client := socket.socket()]
+    client.setblocking(False)
+    client.connect_ex(("127.0.0.1", 8088))""",
+)
+"""Accepts one connection whenever it runs, and replaces it in the queue."""
 
 
 async def test_stopped_process_explains_its_full_accept_queue(node: LabHost) -> None:
@@ -441,10 +449,10 @@ async def test_stopped_process_explains_its_full_accept_queue(node: LabHost) -> 
         await node.sh(f"{SHELL_HELPERS}\nend crowd")
 
 
-async def test_process_that_runs_between_samples_is_not_called_stopped(node: LabHost) -> None:
+async def test_process_that_accepts_between_pauses_is_not_called_stopped(node: LabHost) -> None:
     pause_repeatedly = "while kill -STOP $0; do sleep 2; kill -CONT $0; sleep 0.01; done"
     try:
-        await node.sh(f"{SHELL_HELPERS}\nrun crowd $PYTHON -c '{FULL_QUEUE_SERVER}'; sleep 1")
+        await node.sh(f"{SHELL_HELPERS}\nrun crowd $PYTHON -c '{SLOW_QUEUE_SERVER}'; sleep 1")
         await node.sh(f"{SHELL_HELPERS}\nrun pauses sh -c '{pause_repeatedly}' $(cat crowd.pid)")
         findings = await node.findings("acceptors", "listen-queue")
         assert "accept-queue-near-full" in findings

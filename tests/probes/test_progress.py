@@ -1,5 +1,6 @@
 """On a real kernel, a stopped process is distinguished from a slow one, and a leak from load."""
 
+import re
 import shutil
 import subprocess
 import sys
@@ -41,12 +42,14 @@ LEAKS = {
 WORKING = [name for name in progress_servers.CASES if name not in {*STALLED, *LEAKS, "inetd"}]
 
 
-def diagnose(system: str, directory: Path, cases: Iterable[str]) -> HostReport:
+def diagnose(system: str, directory: Path, cases: Iterable[str], max_sockets: int = 20_000) -> HostReport:
     shell, awk = SYSTEMS[system]
     (directory / "awk").symlink_to(shutil.which(awk))
-    probes = with_dependencies(["left_open"], catalog())
+    probes = with_dependencies(["left_open", "listen_queues"], catalog())
     program = compose_program(probes, nonce=NONCE, window=1.0)
     program = program.replace("PATH=/usr/sbin:", f"PATH='{directory}':/usr/sbin:", 1)
+    program, count = re.subn(r"(LEFT_OPEN_MAX_SOCKETS ?= ?)20000", rf"\g<1>{max_sockets}", program)
+    assert count
     argv = [*UNSHARE, sys.executable, progress_servers.__file__, " ".join(SHELLS[shell]), *cases]
     result = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=100, check=True)
     outcomes = parse_output(result.stdout, probes, nonce=NONCE, root=True)
@@ -77,3 +80,13 @@ def test_slow_and_loaded_processes_are_neither_stopped_nor_leaking(system: str, 
     (full,) = (item for item in report.findings if item.scope["process"] == "many-clients")
     assert (full.id, full.offers) == ("fd-near-limit", ())
     assert " TCP connections from 127.0.0.1" in full.short
+
+
+def test_listeners_are_watched_among_too_many_connections_to_list(tmp_path: Path) -> None:
+    report = diagnose(
+        next(iter(SYSTEMS)),
+        tmp_path,
+        ["tcp-accept", "tcp-read", *(name for name in WORKING if "accept" in name)],
+        max_sockets=1,
+    )
+    assert summarize_critical(report, "process-stalled").keys() == {"tcp-accept"}

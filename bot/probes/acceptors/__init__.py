@@ -1,7 +1,7 @@
 """Reads why processes are not accepting connections from a nearly full accept queue.
 
 The threads of the socket's owners, and of their children that share it, are sampled three times in half a second. A
-state only counts if it appears in all three samples. A stopped process is then watched for three more seconds.
+state only counts if it appears in all three samples. Whether the queue moves is tested by `left_open`.
 """
 
 import re
@@ -44,7 +44,7 @@ class Acceptor(Facts):
     blocked_in: str
     """Kernel function that a blocked thread is in (wchan), such as "rpc_wait_bit_killable"; empty if unknown."""
     stopped: bool
-    """Whether all threads were stopped by a signal or debugger, or frozen by their cgroup, and none ran for 3 s."""
+    """Whether all threads were stopped by a signal or debugger, or frozen by their cgroup, in all three samples."""
     descriptors: int
     """Number of open file descriptors."""
     fd_limit: int
@@ -118,7 +118,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
                 holders.append((parse_number(holder_pid), parse_number(inode), parse_number(descriptor_count)))
             case ["throttled", throttled_pid, periods]:
                 processes[parse_number(throttled_pid)].throttled_period_counts.append(parse_number(periods))
-            case ["switches", switched_pid, count]:
+            case ["switches", switched_pid, count]:  # only from the probe of 0.4 and earlier
                 processes[parse_number(switched_pid)].context_switch_counts.add(parse_number(count))
             case ["look", _]:
                 samples.append({})

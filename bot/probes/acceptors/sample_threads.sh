@@ -42,7 +42,7 @@ holders=$(list_descriptors $fd_directories | awk "$READ_RECORDS"'
     }
   }')
 printf '%s\n' "$holders"
-files= process_files= status_files= groups=
+files= process_files= groups=
 set -- $holders
 while [ $# -ge 4 ]; do
   pid=$2
@@ -50,7 +50,6 @@ while [ $# -ge 4 ]; do
     *" /proc/$pid/task/"*) ;;
     *)
       files="$files $(echo "/proc/$pid"/task/*/stat "/proc/$pid"/task/*/wchan)"
-      status_files="$status_files $(echo "/proc/$pid"/task/*/status)"
       process_files="$process_files /proc/$pid/limits /proc/$pid/comm" groups="$groups /proc/$pid/cgroup"
       ;;
   esac
@@ -64,23 +63,10 @@ print_throttled() {
   [ -z "$groups" ] || grep -sH '' $groups | run_as_nobody "$COUNT_THROTTLED" | grep -xE 'throttled( [0-9]{1,19}){2}'
 }
 
-# Prints "switches PID COUNT". The number of context switches rises whenever a process runs, however briefly.
-print_switches() {
-  grep -sHE '^(non)?voluntary_ctxt_switches:' $status_files /dev/null |
-    awk -F'[/:]' '{ count[$3] += $NF } END { for (pid in count) printf "switches %s %.0f\n", pid, count[pid] }'
-}
-
-# Succeeds if a signal, a debugger or a freezer has stopped a thread.
-any_stopped() { grep -sqE '^(State:[^A-Za-z]*[Tt]|do_freezer_trap|__refrigerator)' $status_files $files /dev/null; }
-
 print_throttled
-print_switches
 for round in 1 2 3; do
   echo "look $round"
   grep -sH '' $files
   [ $round = 3 ] || sleep 0.2 2>/dev/null || sleep 1
 done
 print_throttled
-# A process that is only paused now and then still accepts connections. Give it time to run again.
-! any_stopped || sleep 3
-print_switches

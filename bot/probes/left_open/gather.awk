@@ -1,6 +1,7 @@
 # Selects the namespaces with waiting connections or data, and the processes that are short of descriptors.
 
 # Requests "tcp|udp|unix NAMESPACE PID", "table PID LIMIT", and "recheck - -" if `socket_fds` found finished sockets.
+# "listeners" replaces "tcp" in a namespace with too many connections to list.
 function left_open(   i, before, had_queue, has_unix_server, records, entered, space) {
   if (SAMPLE == 1) {
     left_open_find_full_tables()
@@ -21,7 +22,9 @@ function left_open(   i, before, had_queue, has_unix_server, records, entered, s
     if (is_idle(i) && !(ID[i] in had_queue || ID[i] in has_unix_server)) continue
     if (i != OWN && entered++ >= LEFT_OPEN_MAX_NAMESPACES && !(ID[i] in had_queue)) continue
     space = " " ID[i] " " PID[i]
-    if (tcp4_sockets(i) + tcp6_sockets(i) <= LEFT_OPEN_MAX_SOCKETS && left_open_has_backlog(i, "tcp", before)) {
+    if (tcp4_sockets(i) + tcp6_sockets(i) > LEFT_OPEN_MAX_SOCKETS) {
+      if (ID[i] in had_queue) ask("listeners" space)
+    } else if (left_open_has_backlog(i, "tcp", before)) {
       ask("tcp" space)
     }
     if (has_only_tcp(i)) continue

@@ -32,7 +32,8 @@ function ss_command(id, pid, arguments) {
 
 # Lists the TCP sockets. Returns whether ss answered.
 function list_tcp(id, pid,   command, answered, state, waiting, local, remote, port, inode) {
-  command = ss_command(id, pid, unprivileged " ss -tanie exclude time-wait exclude syn-recv")
+  command = id in only_listeners ? " ss -tlne" : " ss -tanie exclude time-wait exclude syn-recv"
+  command = ss_command(id, pid, unprivileged command)
   while ((command | getline) > 0) {
     if (!answered) answered = /Recv-Q/
     if (!/^[ \t]/) {

@@ -54,11 +54,17 @@ $1 == "table" {
   has_table[$4] = ++table_count
   listings["tcp " $4] = listings["udp " $4] = listings["unix " $4] = $2
 }
+$1 == "listeners" {
+  only_listeners[$2] = 1
+  listings["tcp " $2] = $3
+}
 $1 ~ /^(tcp|udp|unix)$/ { listings[$1 " " $2] = $3 }
 END {
   getline release <"/proc/sys/kernel/osrelease"
   # Before Linux 4.18, a full UDP queue keeps its size while it is being read.
   hides_udp_reads = release ~ /^([23][.]|4[.]([0-9]|1[0-7])[.])/
+  # The descriptors of a full table cannot be described without their connections.
+  for (key in has_table) delete only_listeners[key]
   if (take_round()) {
     began = uptime()
     system("sleep 0.2 2>/dev/null || sleep 1")

@@ -18,7 +18,7 @@ while [ $# -ge 3 ]; do
       fi
       ;;
     *)
-      [ "$1" != tcp ] || prepare_unprivileged
+      case $1 in tcp | listeners) prepare_unprivileged ;; esac
       selected="$selected$1 $2 $3$RECORD_END"
       ;;
   esac

@@ -1,7 +1,7 @@
 about: A server that was stopped while clients came.
 recording: recordings/stopped.yaml
 facts:
-  left_open: {}
+  left_open: {watched: false}
 expect:
   status: critical
   findings:

@@ -1,6 +1,7 @@
 about: Somebody stopped it and forgot.
 facts:
-  left_open: {}
+  left_open:
+    stalled: [{netns: '2', netns_label: shop, kind: tcp-listener, address: '0.0.0.0:80', port: 80, inode: 77, waiting: 129, certain: true}]
   units: {}
   netns:
     namespaces:
