@@ -1,6 +1,7 @@
 name: tcp-memory
 title: Socket memory
 description: Is TCP or UDP running out of buffer memory, and which processes are using it?
+protocol: tcp
 probes: [sockstat, tcp_ext, netns, sysctl_net, kernel_log]
 
 findings:
@@ -24,6 +25,8 @@ findings:
       holders: sockstat.holders.take(5).map(h, h.label).join(", ")
       slow_clients: size(sockstat.holders) > 0 && !unread
       top_holds_most: 2 * top.bytes > sockstat.tcp_mem_pages * l.page_size
+      mostly_unread: 2 * sockstat.holders.map(h, h.unread).sum() > sockstat.holders.map(h, h.bytes).sum()
+      can_free: unread && top_holds_most && (top.owner.restart == "unit" || top.owner.restart == "" && top.pid != 0)
     when: peak >= l.tcp_max || (peak >= l.tcp_pressure && size(log_lines) > 0)
     severity: critical
     scope: {}
@@ -73,7 +76,8 @@ findings:
           # A container's PID 1 ignores SIGTERM unless it has a handler.
           - process.terminate: {pid: "{top.pid}", start_time: "{top.start_time}", kill_after: 30}
             notes: This frees the memory held by {top.process}[{top.pid}] in {top.netns_label}.
-      - when: new_max >= l.tcp_max + l.tcp_max / 8
+      # Unread data would fill a higher limit too, so that is only the second choice.
+      - when: (can_free || !mostly_unread) && new_max >= l.tcp_max + l.tcp_max / 8
         steps:
           - sysctl.set: {netns: host, key: net.ipv4.tcp_mem, value: "{new_max / 2} {new_max * 2 / 3} {new_max}"}
             notes: The new limit is at most twice the old one, and at most a quarter of RAM.
@@ -106,6 +110,7 @@ findings:
     let:
       holders: sockstat.holders.take(5).map(h, h.label).join(", ")
       new_max: min(2 * l.tcp_max, l.memory / 4 / l.page_size)
+      mostly_unread: 2 * sockstat.holders.map(h, h.unread).sum() > sockstat.holders.map(h, h.bytes).sum()
       megabytes_left: max(0, l.tcp_max - sockstat.tcp_mem_pages) * l.page_size / 1048576
     when: sockstat.tcp_mem_pages >= l.tcp_pressure || 100 * sockstat.tcp_mem_pages >= 85 * l.tcp_max
     severity: warning
@@ -141,15 +146,21 @@ findings:
       - run: "grep TCP: /proc/net/sockstat"
       - run: sysctl net.ipv4.tcp_mem
     fixes:
-      - when: new_max >= l.tcp_max + l.tcp_max / 8
+      - when: "!mostly_unread && new_max >= l.tcp_max + l.tcp_max / 8"
         steps:
           - sysctl.set: {netns: host, key: net.ipv4.tcp_mem, value: "{new_max / 2} {new_max * 2 / 3} {new_max}"}
             notes: The new limit is at most twice the old one, and at most a quarter of RAM.
     manual_steps:
+      - when: mostly_unread
+        text: Unread data would fill a higher limit too. Test whether the largest users are still reading
+        command: diagnose progress
       - text: List the connections with unread data (Recv-Q)
         command: show connections tcp recv_q!=0 not listening
         run: lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Htnp | sort -nk 2 | tail
     notes:
+      - >-
+        If most of the memory holds unread data, netdiag does not propose a higher limit. `process-stalled` and
+        `close-wait-leak` propose a restart.
       - A general memory shortage is a different problem. Only TCP's own buffers count against tcp_mem.
     sources:
       - "https://docs.kernel.org/networking/ip-sysctl.html"
@@ -247,6 +258,7 @@ findings:
   - id: udp-memory
     title: UDP memory near its limit
     keywords: [udp_mem, socket memory]
+    protocol: udp
     each: >-
       sockstat.limits == null
       ? not_applicable("this host is a container, and the limits belong to the machine it runs on") : [sockstat.limits]

@@ -36,8 +36,8 @@ async def diagnose(lab: LabApp, *extra_playbooks: str) -> HostReport:
     return report
 
 
-async def check_memory_pressure_is_reported_and_tcp_mem_is_raised(here: LabApp) -> None:
-    min_pages, pressure_pages, max_pages = await read_tcp_mem(here.fleet)
+async def check_memory_pressure_is_reported_without_a_higher_limit(here: LabApp) -> None:
+    _, pressure_pages, max_pages = await read_tcp_mem(here.fleet)
     assert await read_tcp_pages(here.fleet) < pressure_pages
     async with faults.active_fault(here.fleet, "tcp-memory-pressure"):
         assert pressure_pages < await read_tcp_pages(here.fleet) < max_pages
@@ -46,15 +46,8 @@ async def check_memory_pressure_is_reported_and_tcp_mem_is_raised(here: LabApp) 
         (finding,) = report.findings
         assert finding.id == "tcp-memory-pressure"
         assert finding.evidence["holders"].startswith("hoard[")
-        record = await here.approve_and_apply(get_proposal(report, "tcp-memory-pressure", "sysctl.set"))
-        # the clients keep sending, so the pressure may return at once; the change says that it is a temporary fix
-        assert record.state is ChangeState.DONE, record
-        # SSH needs that memory too: an interrupted visit reports "unknown" with the reason
-        was_verified = record.effect in (Effect.RESOLVED, Effect.PERSISTS)
-        assert was_verified or (record.effect is Effect.UNKNOWN and "ended early" in record.effect_note), record
-        assert (await read_tcp_mem(here.fleet))[2] > max_pages
+        assert not report.proposals, "the server is not reading, so it would fill a higher limit too"
     assert await read_tcp_pages(here.fleet) < pressure_pages
-    await here.fleet.sh("mem-1", f'sysctl -w net.ipv4.tcp_mem="{min_pages} {pressure_pages} {max_pages}"')
 
 
 async def assert_login_works(fleet: Fleet) -> None:

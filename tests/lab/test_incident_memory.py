@@ -10,7 +10,7 @@ from netdiag_demo import Fleet
 from tests.lab.app import PEOPLE, LabApp, open_lab_app
 from tests.lab.memory_incident import (
     check_exhausted_memory_is_traced_to_its_process_and_freed,
-    check_memory_pressure_is_reported_and_tcp_mem_is_raised,
+    check_memory_pressure_is_reported_without_a_higher_limit,
     diagnose,
 )
 
@@ -64,8 +64,8 @@ cat /run/both.out >&2; exit 1
         await here.fleet.sh("mem-1", "kill -9 $(cat /run/both.pid)")
 
 
-async def test_memory_pressure_is_reported_and_tcp_mem_is_raised(here: LabApp) -> None:
-    await check_memory_pressure_is_reported_and_tcp_mem_is_raised(here)
+async def test_memory_pressure_is_reported_without_a_higher_limit(here: LabApp) -> None:
+    await check_memory_pressure_is_reported_without_a_higher_limit(here)
 
 
 @pytest.mark.incident

@@ -1283,7 +1283,7 @@ tcp-memory-exhausted:
     case: exhausted-by-a-leak-in-a-pod
     set:
       "sockstat|holders|0|pid": 0
-    result: 'critical, no offer 1, no offer 2, offer 3'
+    result: 'critical, no offer 1, no offer 2, no offer 3'
   'size(top) == 1':
     case: exhausted-by-a-leak-in-a-pod
     set:

@@ -37,7 +37,7 @@ async def test_tcp_memory_exhaustion_is_fixed_over_ipv6(tmp_path: Path, monkeypa
         for host in lab.fleet.hosts:
             await lab.fleet.sh(host, "sed -i 's/ 8192 511/& ::/' /etc/default/hoard; service hoard restart")
             await lab.fleet.sh(host, ". /etc/netdiag-demo/load.sh; becomes 'ss -6Hltn sport = :9000 | grep -q .'")
-        await memory_incident.check_memory_pressure_is_reported_and_tcp_mem_is_raised(lab)
+        await memory_incident.check_memory_pressure_is_reported_without_a_higher_limit(lab)
         await memory_incident.check_exhausted_memory_is_traced_to_its_process_and_freed(lab)
         async with faults.active_fault(lab.fleet, "tcp-memory-pressure"):
             assert (await lab.fleet.sh("mem-1", "ss -Htn 'sport = :9000'")).count(f"[{NET}239]") > 50
