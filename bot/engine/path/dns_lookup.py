@@ -165,7 +165,9 @@ class LookupTracer:
             hops = [*hops, *upstream_hops]
             failure = replace(failure, upstream=upstreams[0].server)
         attempts = _as_attempts(answer)
-        if _may_be_wrong_server(hops, wrong_server.actual if wrong_server else answer.server, answer.outcome):
+        suspect = wrong_server.actual if wrong_server else answer.server
+        has_address = answer.outcome == "answered" and bool(answer.addresses)
+        if not has_address and _may_be_wrong_server(hops, suspect, answer.outcome):
             client = hops[0].namespace
             if wrong_server:
                 defects = [(client, wrong_server)]
@@ -177,6 +179,8 @@ class LookupTracer:
             return Lookup(hops=hops, gaps=path.gaps, failure=None if get_traits(cause).layer is Layer.NAME else failure)
         details = [describe_answer(dns_answer, dns.name) for dns_answer in dns.answers]
         details += [f"its upstream {describe_answer(upstream, dns.name)}" for upstream in upstreams[:1]]
+        if has_address:
+            details[0] = f"a lookup through the C library failed, although {details[0]}"
         defect = Defect(kind=DefectKind.UNRESOLVED, target=dns.name, detail="; ".join(details))
         culprit = hops[0].namespace
         has_no_record = answer.rcode and not answer.addresses and not upstreams_down

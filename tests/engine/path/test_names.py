@@ -142,3 +142,18 @@ async def test_a_truncated_response_is_not_taken_for_a_missing_record() -> None:
         report = await net.trace(DATABASE)
     assert get_host_and_cause(report) == ("router", "path-filtered"), report.summary
     assert "over TCP" in report.summary
+
+
+async def test_a_dns_server_that_returns_the_address_is_not_the_wrong_server() -> None:
+    async with network() as net:
+        assert net.gate
+        await start_dns_server(net, "server", RECORD.format("10.66.3.2"))
+        await start_dns_server(net, "router", RECORD.format("10.66.3.2"))
+        use_resolver_everywhere(net, "nameserver 10.66.3.2")
+        use_resolver(net, "client", "nameserver 10.66.1.1")
+        nsswitch = net.gate.root / "nsswitch"
+        nsswitch.write_text("hosts: files\n")
+        net.run("client", f"mount --bind {nsswitch} /etc/nsswitch.conf")
+        report = await net.trace(DATABASE)
+    assert get_host_and_cause(report) == ("client", "path-name-unknown"), report.summary
+    assert "failed, although DNS server 10.66.1.1 returns 10.66.3.2" in report.summary
