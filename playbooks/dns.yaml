@@ -396,9 +396,15 @@ findings:
     scope:
       server: s.address
       netns: 's.netns == "host" ? null : dyn(s.netns)'
-    summary: >-
-      DNS server {s.address}{in_netns(label)} took {s.milliseconds} ms to respond ({plural(s.tries, "attempt")})
+    summary:
+      - when: s.tries > 1
+        text: >-
+          DNS server {s.address}{in_netns(label)} is losing or delaying queries: the first response came after
+          {s.tries} attempts and {s.milliseconds} ms
+      - text: DNS server {s.address}{in_netns(label)} took {s.milliseconds} ms to respond
     impact:
+      - when: conf.servers[0].address == s.address && s.tries > 1
+        text: DNS queries{in_netns(label, 16)} are being lost or delayed
       - when: conf.servers[0].address == s.address
         text: DNS lookups{in_netns(label, 16)} are taking {seconds} seconds
       - text: a fallback DNS server is slow
@@ -410,8 +416,8 @@ findings:
     explanation:
       - when: s.tries > 1
         text: >-
-          Either the server is slow or limits the query rate, or a packet was lost. Every uncached lookup adds this
-          delay to a connection.
+          Either the server is slow or limits the query rate, or a packet was lost. A lookup whose query is lost
+          waits for the resolver's timeout, which is 5 s by default.
       - text: >-
           The server is overloaded, far away, or waiting for its upstream servers. Every uncached lookup adds this delay
           to a connection.

@@ -6,7 +6,7 @@ params:
     type: duration
     description: how far back the log is searched if the previous visit is more recent, or there is none
     default: 10m
-probes: [kernel_log, clock, kernel_tables]
+probes: [kernel_log, clock, kernel_tables, addresses]
 
 findings:
   - id: table-was-full
@@ -152,8 +152,13 @@ findings:
     keywords: [DAD, duplicate IP]
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
+    let:
+      # The log covers every namespace on the machine, and does not say which one a message is about.
+      is_own_address: >-
+        addresses.failed.exists(f, f.netns_label == "host" && e.device in ["", f.interface]
+        && e.subject in ["", f.address])
     where: e.kind == "duplicate-address"
-    when: e.last_seconds_ago < max(3600.0, host.log_seconds)
+    when: e.last_seconds_ago < max(3600.0, host.log_seconds) && is_own_address
     age: e.last_seconds_ago
     severity: warning
     scope: {interface: e.device, address: e.subject}
@@ -178,6 +183,9 @@ findings:
         run: ip -6 addr show dadfailed
     explains: [ipv6-duplicate-address]
     notes:
+      - >-
+        A message only counts while the host's own namespace has the failed address on that interface. A container's is
+        reported as `ipv6-duplicate-address`.
       - "If the MAC address in the kernel log is this host's own, there is no duplicate. A network loop is reflecting the host's DAD probes."
     sources:
       - RFC 4862, section 5.4

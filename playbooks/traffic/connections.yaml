@@ -104,6 +104,7 @@ findings:
   - id: server-at-own-limit
     title: Server is at its own connection limit
     keywords: [max connections, maxconn, worker_connections, MaxRequestWorkers]
+    protocol: tcp
     each: failing_flows.listeners
     as: l
     let:
@@ -158,6 +159,7 @@ findings:
   - id: server-turns-clients-away
     title: Server is closing new connections
     keywords: [max connections, maxclients, too many connections]
+    protocol: tcp
     traits: {layer: response, consistent_with: [closed]}
     each: failing_flows.full_servers
     as: s
@@ -208,6 +210,7 @@ findings:
   - id: server-closes-connections
     title: Server is closing connections without serving them
     keywords: [connection reset, empty reply]
+    protocol: tcp
     traits: {layer: response, rank: symptom, consistent_with: [closed]}
     each: failing_flows.closing_servers
     as: s
@@ -233,8 +236,8 @@ findings:
       - text: >-
           {s.name} on :{s.port} in {s.netns_label} closed {s.closed} of {s.attempts} new connections without serving
           them; it last logged: {s.logged}
-    impact: "{s.name} is turning away clients on :{s.port}"
-    resolved: "{s.name} is serving its clients again"
+    impact: "{s.name} is closing new connections on :{s.port}"
+    resolved: "{s.name} is no longer closing new connections"
     cause:
       - when: s.logged == ""
         text: "{s.name} is closing new connections without serving them."
@@ -243,7 +246,8 @@ findings:
       - when: s.logged == ""
         text: >-
           The handshakes complete, which rules out routes, firewalls and the accept queue. The server itself then closes
-          the connection. The cause is not known, because no log that was read gives a reason.
+          the connection, and no log that was read gives a reason. The fault may be the client's, such as plain HTTP sent
+          to a TLS port.
       - text: >-
           The handshakes complete, which rules out routes, firewalls and the accept queue. The server itself then closes
           the connection. The log messages are its most recent ones about a limit, a backend or a health check, and may

@@ -1,7 +1,7 @@
 # Errors and limits in service logs, clients that wait, and slow transfers.
 findings:
   - id: errors-logged
-    title: A service keeps logging a network error
+    title: A service keeps logging the same error
     keywords: [log errors]
     each: >-
       failing_flows.logs_not_read == "" ? failing_flows.logged_errors + failing_flows.earlier_errors
@@ -15,13 +15,15 @@ findings:
       long_bursts: >-
         failing_flows.earlier_errors.filter(o, o.log == l.log && o.seconds_ago < host.log_seconds && o.count >= 25)
       reported: (long_bursts + failing_flows.earlier_errors.filter(o, o.log == l.log && o.seconds_ago < 600.0)).take(1)
+      # An earlier burst adds nothing to an error that is still being logged.
+      is_ongoing: failing_flows.logged_errors.exists(o, o.log == l.log || o.message == l.message)
     # A failing flow says more than the error that it causes, unless the error is about another address.
     where: >-
       !destinations.exists(d, expect.failing.covers(d))
       && !failing_flows.flows.exists(f, f.direction == "outbound"
       && (f.confirmed || expect.failing.covers(f.to, f.port))
       && (size(addresses) == 0 || addresses.covers(f.to, f.port)))
-    when: l.count > 0 && (l.seconds_ago == null || l in reported)
+    when: l.count > 0 && (l.seconds_ago == null || l in reported && !is_ongoing)
     age: l.seconds_ago
     severity: {warning: l.seconds_ago == null || l in long_bursts, else: info}
     scope: {log: l.log}
@@ -37,16 +39,16 @@ findings:
           {l.message}
     impact:
       - when: l.seconds_ago == null
-        text: a service is logging network errors
-      - text: a service logged network errors
+        text: a service keeps logging the same error
+      - text: a service logged the same error repeatedly
     resolved: "the service is no longer logging the error"
     cause:
       - when: l.seconds_ago == null && l.crashed_peer != ""
         text: '{l.container} is logging "{l.message}", and {l.crashed_peer} has exited with an error.'
       - text: "{l.log}: {l.message}"
     explanation: >-
-      The message says that the service failed to resolve, reach or use another server, or rejected a request. Its own
-      clients may get an error response instead of a network error.
+      The message says that the service failed to resolve, reach or use another server, or rejected a request. The cause
+      may be in the service itself, such as an exhausted connection pool, and not in the network.
     evidence:
       messages: {value: l.count, label: Messages, proves: true}
       message: {value: l.message, label: Last message}
@@ -221,6 +223,7 @@ findings:
   - id: clients-not-accepted
     title: Clients are waiting to be accepted
     keywords: [listen queue, slow accept]
+    protocol: tcp
     each: failing_flows.listeners
     as: l
     when: l.waiting > 0

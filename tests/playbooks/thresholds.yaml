@@ -12,7 +12,8 @@
 acceptor-blocked:
   given: {queues: [{}], a.stopped: false}
   pairs:
-    - {a.threads: 10, a.blocked: X, 4: healthy, 5: critical}
+    - {left_open.watched: true, stalled: [{has_clients_waiting: true}], a.blocked: X, 0: healthy, 1: critical}
+    - {left_open.watched: false, a.threads: 10, a.blocked: X, 4: healthy, 5: critical}
 acceptor-throttled:
   pairs:
     - {queues: [{}], a.throttled: X, 1: healthy, 2: warning}
@@ -204,7 +205,7 @@ network-loop:
     - {e: {kind: own-address, last_seconds_ago: X}, 599.0: warning, 601.0: healthy}
 address-used-twice:
   pairs:
-    - {e: {kind: duplicate-address, last_seconds_ago: X}, 3599.0: warning, 3601.0: healthy}
+    - {is_own_address: true, e: {kind: duplicate-address, last_seconds_ago: X}, 3599.0: warning, 3601.0: healthy}
 tasks-hung:
   given: {kernel_tables.machine: true}
   pairs:
@@ -543,6 +544,7 @@ errors-logged:
   given:
     expect.failing: []
     failing_flows.flows: []
+    failing_flows.logged_errors: []
     l: &burst {log: a.log, message: refused, count: 25, seconds_ago: 100.0}
     failing_flows.earlier_errors: [*burst]
   pairs:
@@ -673,7 +675,8 @@ tcp-memory-exhausted:
       16384001: offer 1
     - {sockstat.holders: [{<<: *holder, owner: {restart: ""}}], 16384000: no offer 2, 16384001: offer 2}
     - {sockstat.holders: [{<<: *holder, bytes: 20000000, unread: X}], 10000000: no offer 1, 10000001: offer 1}
-    - {l.memory: X, 147455999: no offer 3, 147456000: offer 3}  # a quarter of it is 9,000 pages
+    - {mostly_unread: false, l.memory: X, 147455999: no offer 3, 147456000: offer 3}  # a quarter of it is 9,000 pages
+    - {l.memory: 4294967296, can_free: false, sockstat.holders: [{<<: *holder, bytes: 20000000, unread: X}], 10000000: offer 3, 10000001: no offer 3}
   exempt: &doubled
     2 * l.tcp_max: the new value of tcp_mem, which always exceeds the old one by an eighth
 tcp-memory-pressure:
@@ -681,7 +684,8 @@ tcp-memory-pressure:
   pairs:
     - {5999: healthy, 6000: warning}
     - {l.tcp_pressure: 8000, 6799: healthy, 6800: warning}
-    - {sockstat.tcp_mem_pages: 6000, l.memory: X, 147455999: no offer 1, 147456000: offer 1}
+    - {sockstat.tcp_mem_pages: 6000, mostly_unread: false, l.memory: X, 147455999: no offer 1, 147456000: offer 1}
+    - {sockstat.tcp_mem_pages: 6000, l.memory: 4294967296, sockstat.holders: [{bytes: 2000, unread: X}], 1000: offer 1, 1001: no offer 1}
   exempt: *doubled
 tcp-memory-was-exhausted:
   given: {l.tcp_pressure: 6000, sockstat.tcp_mem_pages: 100}

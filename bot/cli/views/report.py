@@ -147,7 +147,7 @@ def _fleet_summary(report: Report) -> Iterator[RenderableType]:
 def _cause_line(cause: RootCause) -> Text:
     hosts_label = _format_hosts(cause.hosts)
     if cause.places > len(cause.hosts):
-        hosts_label += f" ({cause.places} places)"
+        hosts_label += f" ({cause.places} findings)"
     line = impact_line(
         cause.severity, hosts_label, cause.harm or cause.summary, cause.id, single_host=len(cause.hosts) == 1
     )

@@ -40,3 +40,8 @@ def find_common_outcome(outcomes: Iterable[str]) -> str:
     """The outcome that all attempts had; empty if they differ. Unlike `all()`, it also claims nothing without any."""
     distinct_outcomes = set(outcomes)
     return distinct_outcomes.pop() if len(distinct_outcomes) == 1 else ""
+
+
+def describe_outcome(outcome: str, *, is_udp: bool) -> str:
+    """UDP has no connection that could time out."""
+    return "no reply" if is_udp and outcome == "silent" else OUTCOME_TEXTS.get(outcome, outcome)

@@ -139,12 +139,19 @@ def describe_packets(captures: Sequence[HostCapture], legs: Collection[Leg]) -> 
     if copies_per_packet and not packets_in_window:
         return ["The captures did not overlap, because one host was busy. Try again."]
     send_times: dict[tuple[bool, str, str], list[int]] = defaultdict(list)
+    first_copies: dict[tuple[bool, str, str], _PacketObservation] = {}
     for copies in packets_in_window:
-        send_times[_describe_packet(captures, copies)] += _list_send_times(copies)
-    rows = [
-        (is_healthy, min(times), f"{description}{_format_repeat_count(times)}. It {fate}")
-        for (is_healthy, description, fate), times in send_times.items()
-    ]
+        key = _describe_packet(captures, copies)
+        send_times[key] += _list_send_times(copies)
+        first_copies.setdefault(key, copies[0])
+    rows = []
+    for key, times in send_times.items():
+        is_healthy, description, fate = key
+        if first_copies[key].kind.label == DATAGRAM and len(times) > 1:
+            text = f"{_describe_datagrams(captures, first_copies[key], len(times))}. Each {fate}"
+        else:
+            text = f"{description}{_format_repeat_count(times)}. It {fate}"
+        rows.append((is_healthy, min(times), text))
     rows += [(False, at, text) for at, text in _find_silent_neighbors(captures, observations)]
     if not rows:
         if captures[0].unread_reason:
@@ -253,6 +260,14 @@ def _describe_packet(captures: Sequence[HostCapture], copies: Sequence[_PacketOb
     if names:
         return False, description, f"{fate}, and is not seen on {names}"
     return True, description, fate
+
+
+def _describe_datagrams(captures: Sequence[HostCapture], first_copy: _PacketObservation, count: int) -> str:
+    """Unlike SYNs, several datagrams are not retransmissions of one."""
+    name = captures[first_copy.hop_index].name
+    if first_copy.packet.is_outgoing:
+        return f"{name} sends {count} datagrams"
+    return f"{count} datagrams arrive at {name} on {first_copy.packet.interface}"
 
 
 def _format_repeat_count(times: Sequence[int]) -> str:

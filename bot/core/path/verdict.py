@@ -6,9 +6,9 @@ from dataclasses import dataclass, replace
 from statistics import median_high
 
 from bot.core.durations import format_exact_duration
-from bot.core.flow.reachability import OUTCOME_TEXTS, REACHED_OUTCOMES, SLOW_MS
+from bot.core.flow.reachability import REACHED_OUTCOMES, SLOW_MS, describe_outcome
 from bot.core.path.answer import HopState, PathAttempts, PathCause, PathHop, PathStatus, SummaryParts, format_hop
-from bot.core.path.question import PathQuestion
+from bot.core.path.question import PathQuestion, Protocol
 from bot.core.path.ranking import (
     PLAYBOOK,
     assumes,
@@ -138,11 +138,13 @@ def _evaluate_success(question: PathQuestion, results: Sequence[AttemptResult], 
 
 
 def _evaluate_failure(question: PathQuestion, results: Sequence[AttemptResult], hops: Sequence[PathHop]) -> _Evaluation:
-    explanation = _explain(*find_cause(hops)) or _describe_failed_attempts(results)
+    is_udp = question.protocol is Protocol.UDP
+    explanation = _explain(*find_cause(hops)) or _describe_failed_attempts(results, is_udp=is_udp)
     failed_count = sum(attempt.outcome not in REACHED_OUTCOMES for attempt in results)
     if failed_count == len(results):
         return _report_unreachable(question, explanation)
-    headline = f"{failed_count} of {len(results)} connections from {question.source} to {question.target} failed"
+    noun = "UDP requests" if is_udp else "connections"
+    headline = f"{failed_count} of {len(results)} {noun} from {question.source} to {question.target} failed"
     return PathStatus.BROKEN, explanation.summarize(headline), explanation
 
 
@@ -190,11 +192,11 @@ def _explain(hop: PathHop | None, finding: Finding | None, *, only_certain: bool
     return _Explanation(hop.host, cause, f"{hop.host}: {cause.summary}")
 
 
-def _describe_failed_attempts(results: Sequence[AttemptResult]) -> _Explanation:
+def _describe_failed_attempts(results: Sequence[AttemptResult], *, is_udp: bool) -> _Explanation:
     """The most common failure, for when no finding explains it."""
     failure_counts = Counter(attempt.outcome for attempt in results if attempt.outcome not in REACHED_OUTCOMES)
     [(outcome, _)] = failure_counts.most_common(1)
-    summary = OUTCOME_TEXTS.get(outcome, outcome)
+    summary = describe_outcome(outcome, is_udp=is_udp)
     if icmp_senders := [attempt.sender for attempt in results if attempt.outcome == outcome and attempt.sender]:
         summary += f" (ICMP error from {icmp_senders[0]})"
     return _Explanation(cause=PathCause(id=f"path-{outcome.replace(' ', '-')}", summary=summary), sentence=summary)

@@ -33,6 +33,8 @@ _SectionKey = tuple[bytes, ...]
 _Section = tuple[float, float, bytes, bytes]
 """The host's uptime at its start and end, its text, and the exit status and errors from its end marker."""
 _SUCCESS_STATUSES = (b"0", b"0\n")
+_SS_NOISE = "Failed to open cgroup2"
+"""`ss -e` prints this when it cannot name the cgroup of a socket, and still lists the socket."""
 _PACKAGE_ADVICE = re.compile(r"\w{1,20}: [A-Za-z' ]{1,60} \(install the package [a-z0-9-]{1,20}\)", re.ASCII)
 _SIGNAL_BASE = 128  # a shell adds it to the signal that ended a command
 
@@ -287,7 +289,7 @@ def _explain_failure(probe: Probe[Any], reading: Reading) -> str:
         missing_command = re.search(r"failed to execute ([\w.+/-]{1,60}): No such file", reading.stderr)
     if missing_command:
         return f"{missing_command[1]}: not found"
-    stderr_lines = [line for line in reading.stderr.strip().splitlines() if line.strip()]
+    stderr_lines = [line for line in reading.stderr.strip().splitlines() if line.strip() and _SS_NOISE not in line]
     if stderr_lines:
         return sanitize_text(_choose_error_line(stderr_lines, reading.exit_status))
     return f"exit status {reading.exit_status}"

@@ -18,6 +18,7 @@ from bot.probes.flow_request import FlowRequestFacts, Request
 
 HTTP_ERROR = "path-http-error"
 SERVER_ERROR = 500
+_NOTABLE_LOOKUP_MS = 100
 GATEWAY_ERRORS = frozenset({502, 503, 504})
 REDIRECTS = range(300, 400)
 NAME_MISMATCH = 62
@@ -214,7 +215,10 @@ def _describe_success(
 ) -> str:
     redirect = " (redirect not followed)" if sample.status in REDIRECTS else ""
     count = format_count(len(facts.requests), "request")
-    text = f"HTTP {sample.status}{redirect} in {format_milliseconds(sample.total)}, {count} without a proxy"
+    duration = format_milliseconds(sample.total)
+    if facts.dns and facts.dns >= _NOTABLE_LOOKUP_MS:
+        duration += f" after a DNS lookup of {format_milliseconds(facts.dns)}"
+    text = f"HTTP {sample.status}{redirect} in {duration}, {count} without a proxy"
     if slow_requests:
         text += (
             f", of which {len(slow_requests)} took up to "
@@ -377,7 +381,10 @@ def _describe_phase(sample: Request, phase: str, duration: str) -> str:
 
 
 def _explain_slow_lookup(question: PathQuestion, milliseconds: float) -> RequestProblem:
-    text = f"resolving {question.destination} takes {format_milliseconds(milliseconds)}; the request itself is fast"
+    text = (
+        f"resolving {question.destination} took {format_milliseconds(milliseconds)}, so DNS is slow or losing queries; "
+        "the request itself is fast"
+    )
     command = format_read_command("show", question.host, "dns", netns=question.namespace)
     step = ManualStep(say="Check the DNS servers, the search list and ndots", command=command)
     return RequestProblem("path-slow-dns", text, Side.DNS, step=step)

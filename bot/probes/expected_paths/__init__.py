@@ -9,7 +9,7 @@ from dataclasses import replace
 from statistics import median_high
 from typing import Annotated, Any
 
-from bot.core.flow.reachability import OUTCOME_TEXTS, REACHED_OUTCOMES, SLOW_MS
+from bot.core.flow.reachability import REACHED_OUTCOMES, SLOW_MS, describe_outcome
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.core.visit.program import with_parameters
@@ -93,7 +93,7 @@ def _parse_path(to: str, reading: Reading, other_facts: JoinedFacts) -> Expected
         failed=len(failures),
         late=sum(duration >= SLOW_MS for duration in durations),
         milliseconds=median_high(durations) if durations else None,
-        why=OUTCOME_TEXTS.get(failures[0], failures[0]) if failures else "",
+        why=describe_outcome(failures[0], is_udp=to.endswith("/udp")) if failures else "",
     )
 
 

@@ -10,4 +10,4 @@ facts:
 expect:
   status: warning
   findings:
-  - {id: dns-server-slow, summary: "DNS server 10.0.0.53 took 1010 ms to respond (2 attempts)", cause: "did not respond to the first query"}
+  - {id: dns-server-slow, summary: "DNS server 10.0.0.53 is losing or delaying queries", cause: "did not respond to the first query"}

@@ -1,5 +1,6 @@
 about: Two machines have one address.
 facts:
+  addresses: {failed: [{netns: '1', netns_label: host, interface: eth0, address: 'fd00::1'}]}
   units: {}
   netns:
     namespaces:

@@ -1,5 +1,6 @@
 about: The log is that of the machine below, which has a report of its own.
 facts:
+  addresses: {}
   units: {}
   netns:
     namespaces:

@@ -1,5 +1,6 @@
 about: Two switches are connected twice.
 facts:
+  addresses: {}
   units: {}
   netns:
     namespaces:

@@ -1,5 +1,6 @@
 about: Every complaint is old, and the file server is back.
 facts:
+  addresses: {}
   units: {}
   netns:
     namespaces:

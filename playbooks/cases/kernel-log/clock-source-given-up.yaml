@@ -1,5 +1,6 @@
 about: The kernel did not trust the CPU's clock.
 facts:
+  addresses: {}
   units: {}
   netns:
     namespaces:

@@ -1,5 +1,6 @@
 about: Another source, as fast as the first.
 facts:
+  addresses: {}
   units: {}
   netns:
     namespaces:

@@ -1,5 +1,6 @@
 about: A process waits for files that nobody serves.
 facts:
+  addresses: {}
   units: {}
   netns:
     namespaces:

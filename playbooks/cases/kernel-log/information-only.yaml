@@ -1,5 +1,6 @@
 about: A listener was flooded this morning, and odd packets arrive.
 facts:
+  addresses: {}
   units: {}
   netns:
     namespaces:

@@ -1,5 +1,6 @@
 about: The login may not read the log.
 facts:
+  addresses: {}
   units: {}
   netns:
     namespaces:

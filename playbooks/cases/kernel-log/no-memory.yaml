@@ -1,5 +1,6 @@
 about: A server was killed.
 facts:
+  addresses: {}
   units: {}
   netns:
     namespaces:

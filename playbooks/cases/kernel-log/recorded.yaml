@@ -1,5 +1,7 @@
 about: Listeners of a host that were flooded some minutes ago.
 recording: recordings/floods.yaml
+facts:
+  addresses: {}
 expect:
   status: ok
   findings:

@@ -1,6 +1,7 @@
 about: The log is searched back to the previous visit. The neighbour table overflowed before that visit.
 previous_visit_seconds_ago: 900
 facts:
+  addresses: {}
   kernel_tables: {seconds: 3.0, machine: true}
   clock: {clocksource: tsc}
   kernel_log:

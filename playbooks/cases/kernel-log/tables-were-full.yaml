@@ -1,5 +1,6 @@
 about: Two tables had no room some minutes ago, and one that nobody misses.
 facts:
+  addresses: {}
   units: {}
   netns:
     namespaces:

@@ -38,6 +38,13 @@ def make_segment(
     return CapturedPacket(int(at * MS), interface, direction, IPV4, 1, b"\2\0\0\0\0\1", ip + tcp)
 
 
+def make_datagram(number: int, direction: int) -> CapturedPacket:
+    addresses = ipaddress.ip_address(WEB).packed + ipaddress.ip_address(DB).packed
+    ip = struct.pack(">BBHHHBBH", 0x45, 0, 28, number, 0x4000, 64, 17, 0) + addresses
+    udp = struct.pack(">HHHH", 40000, 5432, 8, 0)
+    return CapturedPacket(number * MS, "eth0", direction, IPV4, 1, bytes(6), ip + udp)
+
+
 def make_arp_packet(at: float, direction: int, interface: str, address: str, *, answer: bool = False) -> CapturedPacket:
     """An ARP request for an address, or the answer of its owner."""
     sender, other = (address, WEB) if answer else (WEB, address)
@@ -60,6 +67,10 @@ SYN_PACKETS = (
     [make_segment(0.1, IN, "lan", SYN), make_segment(0.2, OUT, "wan", SYN)],
 )
 CAPTURE_CASES = {
+    "different datagrams": (
+        make_captures([make_datagram(number, OUT) for number in range(3)], [], []),
+        ["0.0 s: web-1 sends 3 datagrams. Each leaves web-1 on eth0, and is not seen on gw-1."],
+    ),
     "a link eats it": (
         make_captures(*SYN_PACKETS, []), ["0.0 s: web-1 sends SYN. It leaves gw-1 on wan, and is not seen on db-1."],
     ),

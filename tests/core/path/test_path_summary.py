@@ -3,7 +3,7 @@
 import pytest
 
 from bot.core.path.answer import PathReport, describe_path_after_change, split_summary
-from bot.core.path.question import PathQuestion
+from bot.core.path.question import PathQuestion, Protocol
 from bot.core.path.verdict import AttemptResult, evaluate_path
 
 
@@ -46,3 +46,9 @@ def test_the_summary_splits_into_a_heading_and_a_detail(outcomes: list[str], exp
 def test_summary_without_parts_is_not_split() -> None:
     report = build_report("refused").model_copy(update={"parts": None})
     assert (split_summary(report), describe_path_after_change(report)) == ((report.summary, ""), report.summary)
+
+
+def test_udp_has_no_connection_that_times_out() -> None:
+    question = PathQuestion(host="web-1", destination="db-1", port=53, protocol=Protocol.UDP)
+    verdict = evaluate_path(question, [AttemptResult("silent", 2)], (), reached_destination=True)
+    assert verdict.summary == "web-1 cannot reach db-1:53/udp: no reply"

@@ -101,6 +101,7 @@ FAILING_SCRIPTS = {
     "missing iproute2": ("echo 'ss: not found' >&2; exit 127", "ss: not found (install the package iproute2)"),
     "rejected option": ("printf 'ps: no option -x\\nUsage: ps\\n  -a\\n' >&2; exit 2", "ps: no option -x"),
     "failure with words": ("echo half; echo 'permission denied' >&2; exit 3", "permission denied"),
+    "failure beside a note of ss": ("printf 'no rights\\nFailed to open cgroup2 mount\\n' >&2; exit 3", "no rights"),
     "failure without words": ("exit 7", "exit status 7"),
     "a tool that never ends": ("echo begun; sleep 30", "timed out after 1 s"),
     "a tool that ignores its end": ("trap '' TERM; echo begun; while :; do sleep 30; done", "timed out after 1 s"),
