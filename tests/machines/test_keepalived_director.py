@@ -232,5 +232,5 @@ async def test_a_restart_is_safe_from_a_broken_configuration_and_spares_routes(d
 
     await director.sh(f"sed -i '$c static_routes {{\\n 10.99.0.0/24 dev lo\\n}}' {MAIN_CONFIG}")
     report = await director.netdiag.diagnose("lb-1", "ipvs")
-    assert not report.proposals
-    assert "a restart removes its static_routes" in report.model_dump_json()
+    (proposal,) = report.proposals
+    assert "a restart removes its static_routes" in proposal.refused

@@ -83,10 +83,5 @@ def test_slow_and_loaded_processes_are_neither_stopped_nor_leaking(system: str, 
 
 
 def test_listeners_are_watched_among_too_many_connections_to_list(tmp_path: Path) -> None:
-    report = diagnose(
-        next(iter(SYSTEMS)),
-        tmp_path,
-        ["tcp-accept", "tcp-read", *(name for name in WORKING if "accept" in name)],
-        max_sockets=1,
-    )
-    assert summarize_critical(report, "process-stalled").keys() == {"tcp-accept"}
+    report = diagnose(next(iter(SYSTEMS)), tmp_path, ["tcp-accept", "tcp-read"], max_sockets=1)
+    assert [(item.id, item.scope["process"]) for item in report.findings] == [("process-stalled", "tcp-accept")]
