@@ -70,3 +70,4 @@ for round in 1 2 3; do
   [ $round = 3 ] || sleep 0.2 2>/dev/null || sleep 1
 done
 print_throttled
+: # without a CPU quota, the last grep finds nothing

@@ -43,6 +43,9 @@ readings:
     track_interface {
     eth1 weight -20
     }
+    virtual_routes {
+    2001:db8:1::/64
+    }
     }
   uptime: 10.0
 - text: |
