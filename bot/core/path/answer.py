@@ -62,6 +62,8 @@ class HopFlow(_Value):
     interfaces: tuple[str, ...] = ()
     is_local: bool = False
     """Whether the connection ends in this namespace."""
+    source: str = ""
+    """The client's address. Empty if it is not known."""
 
 
 class PathHop(_Value):

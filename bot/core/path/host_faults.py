@@ -24,7 +24,7 @@ class Bearing(IntEnum):
     """Its listening socket, or its virtual service."""
     PROCESS = auto()
     NAMESPACE = auto()
-    """Its network namespace or interface, or the host as a whole."""
+    """Its network namespace or interface, the traffic to its client, or the host as a whole."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -180,4 +180,5 @@ def _is_about_namespace(finding: Finding, flow: HopFlow) -> bool:
     scope = finding.scope
     family = "ipv6" if ":" in flow.address else "ipv4"
     is_on_interface = all(scope.get(key) in (None, *flow.interfaces) for key in _INTERFACE_KEYS)
-    return scope.keys() <= _NAMESPACE_KEYS and is_on_interface and scope.get("family", family) == family
+    keys = scope.keys() - {"peer"} if scope.get("peer") == flow.source else scope.keys()
+    return keys <= _NAMESPACE_KEYS and is_on_interface and scope.get("family", family) == family

@@ -166,6 +166,7 @@ def _describe_flow(step: RouteStep, *, has_dnat: bool) -> HopFlow | None:
         protocol=step.flow.protocol,
         interfaces=tuple(filter(None, interfaces)),
         is_local=route.forth.outcome == "local" and not has_dnat,
+        source="" if step.flow.has_unknown_source else step.flow.source,
     )
 
 

@@ -1,9 +1,9 @@
-"""A host's finding only answers for a connection of the protocol that it can affect."""
+"""A host's finding only answers for a connection that it can affect."""
 
 import pytest
 
 from bot.core.path.answer import HopFlow, HopState, PathHop
-from bot.core.path.host_faults import list_faults
+from bot.core.path.host_faults import Bearing, list_faults
 from bot.core.report.report import Finding, Role, Severity
 from tests.playbooks.shipped import load_shipped
 
@@ -29,3 +29,14 @@ def test_a_fault_of_the_other_protocol_is_ignored(
         scope={"process": "named", "local": "10.0.0.53:53"}, evidence=evidence,
     )  # fmt: skip
     assert bool(list_faults(hop, [finding], load_shipped())) == (protocol in affected)
+
+
+@pytest.mark.parametrize(("peer", "bearings"), [("10.4.0.20", [Bearing.NAMESPACE]), ("10.4.0.21", [])])
+def test_a_fault_towards_the_client_bears_on_its_connection(peer: str, bearings: list[Bearing]) -> None:
+    flow = HopFlow(netns="1", address="10.5.0.20", port=80, protocol="tcp", is_local=True, source="10.4.0.20")
+    hop = PathHop(host="web-1", role=Role.SERVER, state=HopState.OK, summary="", flow=flow)
+    finding = Finding(
+        id="pmtu-black-hole", playbook="mtu", severity=Severity.CRITICAL, summary="", cause="", fingerprint="f1",
+        scope={"netns": "1", "peer": peer}, evidence={},
+    )  # fmt: skip
+    assert [fault.bearing for fault in list_faults(hop, [finding], load_shipped())] == bearings
