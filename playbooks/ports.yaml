@@ -116,7 +116,7 @@ findings:
           - when: g.opening * 2 >= g.used
             text: Find out why the peer is not responding
           - text: Limit that process's connection pool, or add source or destination addresses
-    explains: [time-wait-heavy, errors-logged]
+    explains: [time-wait-heavy, errors-logged, server-turns-clients-away, server-closes-connections]
     notes:
       - Each connection from one source address to one destination needs its own port from ip_local_port_range.
       - The range also applies to IPv6. Incoming connections do not use ephemeral ports and are not affected.
@@ -192,7 +192,8 @@ findings:
           Make it set IP_BIND_ADDRESS_NO_PORT, as recent versions of nginx and HAProxy do, or stop binding a source
           address
       - text: As a stopgap, add source addresses, or reuse connections (pooling, keep-alive)
-    explains: [time-wait-heavy]
+    # A proxy that cannot connect to its backends closes the connections of its clients.
+    explains: [time-wait-heavy, errors-logged, server-turns-clients-away, server-closes-connections]
     notes:
       - "If the host has far more outgoing connections than ephemeral ports, connect() is choosing the ports, and this finding does not apply."
       - If a single destination uses all ports, it is reported as `ephemeral-ports-exhausted`.

@@ -123,6 +123,9 @@ findings:
         A server that is not accepting while data moves on its open connections is busy or at a limit, and is reported as
         `clients-not-accepted`.
       - >-
+        Podman, CRI-O, Docker and kube-proxy bind a published port only to reserve it, so they are not reported. If clients
+        arrive there, a NAT rule is missing.
+      - >-
         netdiag watches the host and 16 containers with traffic, and above 20,000 sockets only their TCP listeners. Unix
         sockets need the kernel's unix_diag.
     sources:

@@ -173,7 +173,7 @@ findings:
       - when: round_number
         text: >-
           {s.name} on :{s.port} in {s.netns_label} is closing new connections without reading them, with {s.accepted}
-          already open, which points to its connection limit ({s.limit_setting}); {s.from_peer} are idle connections
+          already open, which may be its connection limit ({s.limit_setting}); {s.from_peer} are idle connections
           from {s.peer}
       - text: >-
           {s.name} on :{s.port} in {s.netns_label} is closing new connections without reading them, with {s.accepted}
@@ -183,7 +183,7 @@ findings:
     cause:
       - when: round_number
         text: >-
-          {s.name} holds {s.accepted} connections and has probably reached {s.limit_setting}. {s.from_peer} are idle
+          {s.name} holds {s.accepted} connections and may have reached {s.limit_setting}. {s.from_peer} are idle
           connections from {s.peer}.
       - text: "{s.name} holds {s.accepted} connections. {s.from_peer} are idle connections from {s.peer}."
     explanation: >-

@@ -9,6 +9,8 @@ from bot.core.visit.probe import Facts
 from bot.core.visit.units import Seconds
 from bot.probes._shared.workload import InProcess
 
+_PORT_RESERVERS = frozenset({"conmon", "crio", "dockerd", "kube-proxy"})
+"""They bind a published port so that nobody else can, and never serve it. Clients arrive only if NAT is missing."""
 _MIN_CONNECTIONS = 3
 _MIN_BYTES = 4_096
 _MIN_WAIT_SECONDS = 10
@@ -65,7 +67,10 @@ class StalledQueue(InProcess):
     @property
     def has_clients_waiting(self) -> bool:
         """Whether someone depends on this queue. False for leftover data, for flow control as in a proxy with a slow
-        peer, and for a listener whose server is busy with its open connections or out of descriptors."""
+        peer, for a listener whose server is busy with its open connections or out of descriptors, and for a port that
+        a container runtime only reserves."""
+        if self.process in _PORT_RESERVERS and self.kind in ("tcp-listener", "udp") and not self.accepted:
+            return False
         if self.kind.endswith("listener"):
             return not self.serving and self.obstacle != "descriptors"
         if self.kind.endswith("outgoing"):
