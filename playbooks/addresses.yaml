@@ -13,20 +13,30 @@ findings:
     match: addresses.uplink.map(a, a.address)
     same_moment: true  # an address can move between hosts while they are being read
     let:
+      same_address: >-
+        others.filter(o, has(o.addresses)
+        && o.addresses.uplink.exists(b, b.address == a.address && b.network == a.network))
+      nearby: >-
+        same_address.filter(o, o.addresses.gateway_mac in [addresses.gateway_mac, ""]
+        || addresses.gateway_mac == "")
       # The same machine can appear in the inventory under two names.
       holders: >-
-        others.filter(o, has(o.addresses) && has(o.identity) && (o.identity.boot_id != identity.boot_id ||
-        o.identity.hostname != identity.hostname) && (o.addresses.gateway_mac == addresses.gateway_mac ||
-        o.addresses.gateway_mac == "" || addresses.gateway_mac == "") && o.addresses.uplink.exists(b, b.address ==
-        a.address && b.network == a.network)).map(o, o.host)
+        nearby.filter(o, has(o.identity)
+        && (o.identity.boot_id != identity.boot_id || o.identity.hostname != identity.hostname)).map(o, o.host)
       # VirtualBox and QEMU give each guest its own NAT network, with the same gateway MAC address in all of them.
       private_network: addresses.gateway_mac.matches("^52:54:00:12:35:0[02]$|^52:55:0a:")
       # The MAC addresses of VRRP, HSRP and Azure gateways are the same on unrelated networks too.
       ambiguous_gateway: addresses.gateway_mac.matches("^$|^00:00:5e:00:01:|^00:00:0c:(07:ac|9f:f)|^12:34:56:78:9a:bc$")
-      same_network: >-
-        others.exists(o, o.host in holders && (!ambiguous_gateway && o.addresses.gateway_mac == addresses.gateway_mac ||
-        addresses.neighbours.exists(n, n != addresses.gateway && n in o.addresses.neighbours &&
-        addresses.neighbours[n] != addresses.gateway_mac && addresses.neighbours[n] == o.addresses.neighbours[n])))
+      same_gateway: >-
+        !ambiguous_gateway
+        && nearby.exists(o, o.host in holders && o.addresses.gateway_mac == addresses.gateway_mac)
+      neighbors: >-
+        addresses.neighbours.filter(n, n != addresses.gateway
+        && addresses.neighbours[n] != addresses.gateway_mac)
+      same_neighbor: >-
+        nearby.exists(o, o.host in holders
+        && neighbors.exists(n, n in o.addresses.neighbours && addresses.neighbours[n] == o.addresses.neighbours[n]))
+      same_network: same_gateway || same_neighbor
     # The vrrp playbook checks virtual addresses.
     where: '!keepalived.instances.exists(i, a.address in i.addresses)'
     when: holders.size() > 0 && !private_network
@@ -88,15 +98,19 @@ findings:
     across: [addresses, identity]
     match: '[addresses.mac]'
     let:
+      same_mac: others.filter(o, has(o.addresses) && o.addresses.mac == addresses.mac)
       # The same MAC address on another network is harmless, so both hosts must see the same, unambiguous gateway.
+      nearby: >-
+        same_mac.filter(o, o.addresses.gateway == addresses.gateway
+        && o.addresses.gateway_mac == addresses.gateway_mac)
       duplicates: >-
-        others.filter(o, has(o.addresses) && has(o.identity) && o.addresses.mac == addresses.mac
-        && (o.identity.boot_id != identity.boot_id || o.identity.hostname != identity.hostname)
-        && o.addresses.gateway == addresses.gateway && o.addresses.gateway_mac == addresses.gateway_mac).map(o, o.host)
+        nearby.filter(o, has(o.identity)
+        && (o.identity.boot_id != identity.boot_id || o.identity.hostname != identity.hostname)).map(o, o.host)
       # As in duplicate-address. Calico and Google Cloud also derive MAC addresses from fixed values or IP addresses.
+      fixed_gateway: addresses.gateway_mac.matches("^52:54:00:12:35:0[02]$|^52:55:0a:|^ee:ee:|^42:01:")
       ambiguous_gateway: >-
-        addresses.gateway_mac.matches("^$|^00:00:5e:00:01:|^00:00:0c:(07:ac|9f:f)|^12:34:56:78:9a:bc$")
-        || addresses.gateway_mac.matches("^52:54:00:12:35:0[02]$|^52:55:0a:|^ee:ee:|^42:01:")
+        fixed_gateway
+        || addresses.gateway_mac.matches("^$|^00:00:5e:00:01:|^00:00:0c:(07:ac|9f:f)|^12:34:56:78:9a:bc$")
     when: addresses.mac.matches("[1-9a-f]") && !ambiguous_gateway && duplicates.size() > 0
     whole: true
     severity: warning

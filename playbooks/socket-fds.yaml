@@ -17,9 +17,11 @@ findings:
     as: p
     let:
       close_wait: '"close_wait" in p.by_state ? p.by_state["close_wait"] : 0'
+      siblings: >-
+        socket_fds.processes.filter(o, o.process == p.process && o.netns == p.netns
+        && "close_wait" in o.by_state)
       leaking_processes: >-
-        socket_fds.processes.filter(o, o.process == p.process && o.netns == p.netns && "close_wait" in o.by_state &&
-        o.by_state["close_wait"] > params.many && left_open.close_wait[string(o.pid)] >= 99).size()
+        siblings.filter(o, o.by_state["close_wait"] > params.many && left_open.close_wait[string(o.pid)] >= 99).size()
       # Connections that share a local port were accepted, so their unread data is requests.
       unread_requests: p.close_wait_unread * 10 >= close_wait * 9
     # A server that is merely slow closes its oldest sockets first.

@@ -264,9 +264,10 @@ findings:
       ? not_applicable("this host is a container, and the limits belong to the machine it runs on") : [sockstat.limits]
     as: l
     let:
-      errors: >-
-        tcp_ext.namespaces.size() == 0 ? unknown("no counters were read") : tcp_ext.namespaces.map(id, delta(id,
-        "UdpMemErrors") + ("Udp6MemErrors" in tcp_ext.namespaces[id].value ? delta(id, "Udp6MemErrors") : 0)).sum()
+      errors_by_namespace: >-
+        tcp_ext.namespaces.map(id, delta(id, "UdpMemErrors")
+        + ("Udp6MemErrors" in tcp_ext.namespaces[id].value ? delta(id, "Udp6MemErrors") : 0))
+      errors: 'tcp_ext.namespaces.size() == 0 ? unknown("no counters were read") : errors_by_namespace.sum()'
       new_limits: '[l.udp_max * 2, l.udp_max * 8 / 3, l.udp_max * 4].join(" ")'
     when: 100 * sockstat.udp_mem_pages >= 85 * l.udp_max || int(errors) > 0
     whole: false

@@ -15,6 +15,7 @@ from tests.playbooks.shipped import DIRECTORY, SPECS
 
 FILES = {source.file.stem: source.contents for source in read_layers(PlaybookDirectories.of(DIRECTORY)).choose_files()}
 MAX_LINES = 500
+MAX_VARIABLE_LENGTH = 160
 STRING = r'"[^"]*"'
 FIELD = r"[\w.\[\]]+"
 ARGUMENT = rf"(?:{FIELD}|{STRING})"
@@ -52,6 +53,13 @@ def test_no_variable_chooses_the_wording_of_a_text(name):
             (finding.id, key) for key, source in finding.let.items() if key in shown and chooses_wording(source)
         ]
     assert variables == []
+
+
+@pytest.mark.parametrize("name", SPECS)
+def test_variables_are_short(name):
+    rules = (*SPECS[name].findings, *SPECS[name].measures)
+    lengths = {(rule.id, key): len(source) for rule in rules for key, source in rule.let.items()}
+    assert {key: length for key, length in lengths.items() if length > MAX_VARIABLE_LENGTH} == {}
 
 
 @pytest.mark.parametrize("name", SPECS)
