@@ -28,10 +28,7 @@ from bot.engine.diagnosis.observe import SUDO_RULE
 from bot.engine.show.private import PRIVATE_PROBES
 from bot.engine.show.topics import TOPIC_PROBES
 from bot.probes._listings.sysctls import SELECTED_NAMESPACES
-from bot.probes._shared.rp_filter_senders import SENDERS
-from bot.probes.failing_flows.follow_up import RARE_FAILURES
-from bot.probes.listen_queues import EVERY_LISTENER
-from bot.probes.sysctl_net import widen_probe
+from bot.probes._variants import VARIANT_BY_LABEL
 
 DIRECTORY = GATE_PATH.rpartition("/")[0]
 INSTALL_DIRECTORIES = (DIRECTORY, "/var/lib/netdiag-gate", "/etc/netdiag-gate")
@@ -72,7 +69,7 @@ def list_files(
         REINSTALL=REINSTALL_ADVICE,
     )
     scripts = {"hello": HELLO, "greet": 'echo "netdiag-hello $1"', "preflight": PREFLIGHT, **SCRIPTS}
-    variants = (EVERY_LISTENER, RARE_FAILURES, SELECTED_NAMESPACES, SENDERS, widen_probe(""))
+    variants = (*VARIANT_BY_LABEL.values(), SELECTED_NAMESPACES)
     all_probes = (*probes.catalog().values(), *TOPIC_PROBES, *PRIVATE_PROBES.values(), *variants)
     library = list_library_files(layout)
     targets_script = read_script(requests.__name__, "targets.sh")
