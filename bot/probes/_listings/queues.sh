@@ -4,8 +4,9 @@ find_members
 prepare_unprivileged
 # `state listening`, not `-l`: the latter makes the kernel walk the table of connections, too.
 # A line break in the name of a Unix socket could imitate a row, so such sockets are left out. The flag
-# 00010000 marks a listener, and most containers have none.
-list_listeners='ss -tne state listening && echo unix && grep -q " 00010000 " /proc/net/unix &&
+# 00010000 marks a listener, and most containers have none. That is no failure, even if ss has printed a warning.
+list_listeners='ss -tne state listening && echo unix || exit
+  grep -q " 00010000 " /proc/net/unix || exit 0
   exec ss -xn state listening not src "*
 *"'
 # The listeners and the descriptors are read at the same time.

@@ -347,6 +347,22 @@ async def test_a_tool_that_fails_is_reported(bare_host: GeneratedHost, topic: st
     assert (await bare_host.count(topic)).unread[0].startswith(("could not read", "ss: unrecognized output"))
 
 
+LISTEN_WITHOUT_UNIX_SOCKETS = """
+import os, socket, time
+server = socket.create_server(("0.0.0.0", 7002))
+if not os.fork():
+    os.closerange(0, 3)
+    time.sleep(600)
+"""
+
+
+async def test_a_warning_of_ss_does_not_hide_the_listeners(bare_host: GeneratedHost) -> None:
+    """If it cannot open the cgroup2 mount, `ss -e` prints a warning and succeeds."""
+    bare_host.execute("mount", "-t", "tmpfs", "tmpfs", "/sys/fs/cgroup")
+    bare_host.execute("nsenter", "--net=/run/netns/empty", sys.executable, "-c", LISTEN_WITHOUT_UNIX_SOCKETS)
+    assert pick(await show(bare_host, "queues", "7002"), "listener") == {("0.0.0.0:7002",): 1}
+
+
 async def test_without_root_only_the_privileged_topics_are_incomplete(bare_host: GeneratedHost) -> None:
     user = replace(bare_host, user=("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"))
     assert await show(user, "routes")
