@@ -165,9 +165,11 @@ def _is_about_listener(finding: Finding, flow: HopFlow) -> bool:
         return bool(scope["service"] == f"{address}:{flow.port}/{flow.protocol}")
     if "process" not in scope or not flow.is_local:
         return False
-    if "local" not in scope:
+    # A stalled socket has a protocol only if the process serves it. That of a client is named after its server.
+    local = scope.get("socket") if "socket" in scope and finding.evidence.get("protocol") else scope.get("local")
+    if local is None:
         return "peer" not in scope and bool(scope.get("port") == flow.port)
-    host, _, port = str(scope["local"]).rpartition(":")
+    host, _, port = str(local).rpartition(":")
     address = host.partition("%")[0].strip("[]").removeprefix("::ffff:")
     return port == str(flow.port) and address in (flow.address, *_WILDCARDS)
 

@@ -40,3 +40,22 @@ def test_a_fault_towards_the_client_bears_on_its_connection(peer: str, bearings:
         scope={"netns": "1", "peer": peer}, evidence={},
     )  # fmt: skip
     assert [fault.bearing for fault in list_faults(hop, [finding], load_shipped())] == bearings
+
+
+@pytest.mark.parametrize(
+    ("socket", "evidence", "bearings"),
+    [
+        ("10.5.0.20:80", {"protocol": "tcp"}, [Bearing.LISTENER]),
+        ("10.5.0.20:81", {"protocol": "tcp"}, []),
+        ("10.5.0.20:80", {}, []),
+    ],
+    ids=["its server", "another port", "a local client"],
+)
+def test_a_stalled_socket_bears_on_the_connections_that_it_serves(socket, evidence, bearings) -> None:
+    flow = HopFlow(netns="1", address="10.5.0.20", port=80, protocol="tcp", is_local=True)
+    hop = PathHop(host="web-1", role=Role.SERVER, state=HopState.OK, summary="", flow=flow)
+    finding = Finding(
+        id="process-stalled", playbook="progress", severity=Severity.CRITICAL, summary="", cause="", fingerprint="f1",
+        scope={"netns": "1", "process": "java", "socket": socket}, evidence=evidence,
+    )  # fmt: skip
+    assert [fault.bearing for fault in list_faults(hop, [finding], load_shipped())] == bearings
