@@ -64,17 +64,29 @@ async def test_more_namespaces_than_a_diagnosis_reads_are_counted() -> None:
     assert (sockets.unread, queues.unread) == ((), ())
 
 
-@pytest.mark.parametrize("kind", [CountedThing.SOCKETS, CountedThing.QUEUES, CountedThing.SYSCTL])
-async def test_an_older_gate_gives_a_partial_answer_and_says_so(tmp_path: Path, kind: CountedThing) -> None:
-    gate = GateHost(tmp_path)
+def install_gate_without(kind: CountedThing, directory: Path) -> GateHost:
+    gate = GateHost(directory)
     (gate.root / "current/probes" / probe_file_name(TOPICS[kind].probe)).unlink()
-    table = tmp_path / "current/table"
+    table = directory / "current/table"
     table.write_text(re.sub(r"parameter\tsysctl_patterns.*\n", "", table.read_text()))
+    return gate
+
+
+@pytest.mark.parametrize("kind", [CountedThing.QUEUES, CountedThing.SYSCTL])
+async def test_an_older_gate_gives_a_partial_answer_and_says_so(tmp_path: Path, kind: CountedThing) -> None:
     with generate_host(102) as host:
-        counts = await replace(host, gate=gate).count(kind)
+        counts = await replace(host, gate=install_gate_without(kind, tmp_path)).count(kind)
     assert counts.rows
     assert "netdiag gate script" in counts.unread[0]
-    assert kind is CountedThing.SOCKETS or "was not read" in counts.unread[-1]  # it cannot enter the empty namespace
+    assert "was not read" in counts.unread[-1]  # it cannot enter the empty namespace
+
+
+async def test_an_older_gate_counts_the_sockets_of_a_small_host_completely(tmp_path: Path) -> None:
+    with generate_host(102) as host:
+        gate = install_gate_without(CountedThing.SOCKETS, tmp_path)
+        counts = await replace(host, gate=gate).count(CountedThing.SOCKETS)
+        assert {get_pid(row): row["sockets"] for row in counts.rows} == host.count_sockets()
+    assert counts.unread == ()
 
 
 @pytest.mark.needs("setpriv")
