@@ -5,12 +5,13 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
+from bot.core.change.action import Refused
 from bot.core.change.approval import ChangeRecord, Effect
 from bot.core.change.change import Change
 from bot.core.change.sequence import follow_chain
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.errors import RequestError
-from bot.core.hosts.host import HostFailure
+from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.answer import PathHop, PathReport, PathStatus, describe_path_after_change, locate_cause
 from bot.core.path.host_faults import find_same_fault
 from bot.core.path.observed import find_proven_cause
@@ -22,7 +23,7 @@ from bot.core.report.order import proposals_for, root_causes
 from bot.core.report.report import Finding, HostReport, Offer, Proposal, Severity
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.propose import ProposalRequest, propose_change, refused_proposal
+from bot.engine.change.propose import ProposalRequest, plan_offer, propose_change, refused_proposal
 from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.follow import FollowedFlows
 from bot.engine.ports import value_kinds
@@ -139,9 +140,7 @@ async def _propose_fixes(
     if not cause.offers:
         return await _propose_diagnosed_fixes(context, hop, cause, actor, run)
     revision = playbook.revision
-    actions = [context.actions[step.action] for offer in cause.offers for step in follow_chain(offer)]
-    probes = dict.fromkeys(name for action in actions for name in (*action.reads, *action.may_read))
-    visit = await context.observer.quick_visit(host, list(probes))
+    visit = await _read_planning_facts(context, host, cause.offers)
     if isinstance(visit, HostFailure):
         snapshot = Snapshot(host.name, context.clock.now(), 0.0, "", {})
     else:
@@ -155,6 +154,18 @@ async def _propose_fixes(
             refused_proposal(request, f"{host.name} could not be read: {visit.reason}") for request in requests
         )
     return tuple([await propose_change(context, request) for request in requests])
+
+
+async def _read_planning_facts(context: ChangeContext, host: Host, offers: Sequence[Offer]) -> Snapshot | HostFailure:
+    """Most actions need no sampling window. One that looks for ongoing traffic may not see any without it."""
+    actions = [context.actions[step.action] for offer in offers for step in follow_chain(offer)]
+    probes = list(dict.fromkeys(name for action in actions for name in (*action.reads, *action.may_read)))
+    visit = await context.observer.quick_visit(host, probes)
+    if isinstance(visit, HostFailure):
+        return visit
+    plans = [plan_offer(context, offer, visit) for offer in offers]
+    lacks_evidence = any(isinstance(plan, Refused) and plan.unread for plan in plans)
+    return await context.observer.visit(host, probes) if lacks_evidence else visit
 
 
 async def _propose_diagnosed_fixes(

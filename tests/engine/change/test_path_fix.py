@@ -6,6 +6,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from bot import actions
+from bot.core.change.action import Refused
 from bot.core.path.answer import HopState, PathHop, PathStatus
 from bot.core.path.question import parse_question
 from bot.core.report.report import Offer, Role
@@ -59,3 +61,14 @@ async def test_a_change_is_retested_with_the_question_of_its_own_finding() -> No
         question = parse_question("node-1", "node-2:53", udp=udp, attempts=2)
         await path_fixes._store_question(bot, key, question, [proposal_of_record(record)])
         assert path_fixes.read_question(record.change, await path_fixes.read_run_data(bot, record)) == question
+
+
+@pytest.mark.parametrize(("lacks_evidence", "expected"), [(True, "sampled"), (False, "quick")])
+async def test_the_host_is_sampled_only_if_a_plan_lacks_evidence(
+    monkeypatch: pytest.MonkeyPatch, lacks_evidence: bool, expected: str
+) -> None:
+    observer = SimpleNamespace(quick_visit=AsyncMock(return_value="quick"), visit=AsyncMock(return_value="sampled"))
+    context = SimpleNamespace(observer=observer, actions=actions.catalog())
+    monkeypatch.setattr(path_fixes, "plan_offer", lambda *_: Refused("no such flow", unread=lacks_evidence))
+    offer = Offer(action="flow.delete", params={"service": "10.0.0.1:514", "backend": "10.0.0.1:514"})
+    assert await path_fixes._read_planning_facts(context, None, [offer]) == expected
