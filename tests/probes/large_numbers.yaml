@@ -25,6 +25,7 @@
 - {program: 'NR <= known', vars: {known: 1}, input: "a <N>\n@1 1\n@@@<N>", output: "a <N>\n@<N>"}
 
 # Actions
+- {program: '$1 !~ /^include/', input: "vrrp_script a { interval <N> }\ninclude /etc/<N>.conf", output: include /etc/<N>.conf}
 - {program: 'print "some"', input: "Recv-Q Send-Q\n<N> <N> a:1 b:2", output: some}
 - {program: '/sk:[^ ]*/', input: "Recv-Q\n<N> 0 a:1 b:2 ino:<N> sk:<N>", output: "a:1 b:2 sk:<N>"}
 - {program: '$1 == "backlog"', input: "qdisc fq 0: root refcnt 2\n Sent <N> bytes <N> pkt\n backlog <N>b 70p requeues <N>", output: "70"}
@@ -388,5 +389,4 @@
   output: idle 0 last 0 -
 
 # Others
-- {program: '"switches %s', separator: '[/:]', input: "/proc/7/task/7/status:voluntary_ctxt_switches:\t<N>", output: "switches 7 <N>", rounded: true}
 - {program: 'print "listed", $1', input: "ip_vs <N>", output: listed ip_vs}

@@ -83,7 +83,10 @@ check_includes() {
   for file in $files; do
     case $file in */"$DIRECTORY_PATTERN") includes=$includes$IFS$file ;; *) readable=$readable$IFS$file ;; esac
   done
-  loaded=$(awk "$list_includes" /dev/null $readable) || skip unresolved
+  case $software in
+    keepalived) loaded=$(awk "$LIST_KEEPALIVED_INCLUDES" /dev/null $readable) ;;
+    *) loaded=$(awk "$LIST_LOADED" /dev/null $readable) ;;
+  esac || skip unresolved
   for line in $loaded; do
     case $line in
       script) skip script ;;
@@ -97,7 +100,7 @@ check_includes() {
 }
 
 set -f
-DIRECTORY_PATTERN='*' list_includes=$LIST_LOADED options='' include_directory='' module_directory=
+DIRECTORY_PATTERN='*' options='' include_directory='' module_directory=
 require_trusted "$program" ''
 require_trusted "$directory" ''
 # The test always names the configuration, so that it loads exactly the files that were checked.
@@ -159,7 +162,7 @@ case $software in
     # These options select the configuration, and list_option does not find them in a group such as -nf.
     ! printf '%s\n' "$input" | grep -qE '^arg -[^-fis][A-Za-z]*[fis]' || skip unresolved
     case $program in /usr/sbin/* | /usr/bin/* | /sbin/*) prefix= ;; *) prefix=${program%/*/*} ;; esac
-    configs=$(list_option '-f|--use-file') list_includes=$LIST_KEEPALIVED_INCLUDES
+    configs=$(list_option '-f|--use-file')
     configs=${configs:-$prefix/etc/keepalived/keepalived.conf}
     options=-t$IFS-f$IFS$configs
     for option in -i --config-id -s --namespace; do keep_option "$option"; done
