@@ -69,7 +69,13 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
             measures += new_measures
             if omitted_count:
                 omitted_counts[measure_definition.id] = omitted_count
-    coverage = tuple(_read_coverage(probe, snapshot) for probe in required_by_playbooks(selected_playbooks))
+    # A playbook may have gained a probe since a recording was made. That does not matter if every check was decided.
+    unneeded_probes = frozenset() if results.undecided else snapshot.unrecorded_probes
+    coverage = tuple(
+        _read_coverage(probe, snapshot)
+        for probe in required_by_playbooks(selected_playbooks)
+        if probe not in unneeded_probes
+    )
     current_findings = list(results.findings)
     if host_past:
         past_results = list(host_past.find_events(selected_playbooks, params))

@@ -32,6 +32,8 @@ _SectionKey = tuple[bytes, ...]
 """The fields of a marker that identify its section: the probe and the sample."""
 _Section = tuple[float, float, bytes, bytes]
 """The host's uptime at its start and end, its text, and the exit status and errors from its end marker."""
+NO_ANSWER = Unknown("no answer")
+"""The outcome of a probe that is missing from a complete output."""
 _SUCCESS_STATUSES = (b"0", b"0\n")
 _SS_NOISE = "Failed to open cgroup2"
 """`ss -e` prints this when it cannot name the cgroup of a socket, and still lists the socket."""
@@ -226,7 +228,7 @@ def _parse_probe(
     for sample in samples:
         reading = reading_by_sample.get(sample)
         if reading is None:
-            return Unknown("no answer" if output.ended else f"no answer: {output.abort_reason}")
+            return NO_ANSWER if output.ended else Unknown(f"{NO_ANSWER.reason}: {output.abort_reason}")
         if reading.exit_status == TOOL_FAILED and reading.complete:
             tool_errors[_explain_failure(probe, reading)] = None
         elif reading.exit_status or reading.timed_out or not reading.complete:

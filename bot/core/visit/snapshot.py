@@ -52,6 +52,8 @@ class Snapshot:
     """For a direct request: by namespace label or id, the worst stored finding that the change may be meant to fix."""
     output_bytes: int = field(default=0, compare=False, repr=False)
     """The size of the host's output, which predicts how long work on the facts takes."""
+    unrecorded_probes: frozenset[str] = frozenset()
+    """If the visit was replayed, the probes that its recording lacks."""
 
     def facts(self, probe: str) -> Facts | Unknown:
         outcome = self.outcomes.get(probe)

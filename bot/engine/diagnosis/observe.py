@@ -12,7 +12,7 @@ from bot.core.live_mapping import pin
 from bot.core.playbook.playbook import Playbook, required_by_playbooks
 from bot.core.report.report import HostReport, ProbeCoverage, Status
 from bot.core.visit import program as visit
-from bot.core.visit.output import collect_quotes, parse_output
+from bot.core.visit.output import NO_ANSWER, collect_quotes, parse_output
 from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.compute import MAX_INLINE_BYTES, compute
@@ -124,6 +124,9 @@ class Observer:
             quotes=quotes,
             output_bytes=len(output.stdout),
         )
+        if host.transport is Transport.REPLAY:
+            unrecorded_probes = frozenset(name for name, outcome in outcomes.items() if outcome == NO_ANSWER)
+            snapshot = replace(snapshot, unrecorded_probes=unrecorded_probes)
         if self.kubernetes and "endpoints" in outcomes:
             snapshot = await self.kubernetes.add_endpoints(host, snapshot)
         if self.store and "listen_queues" in outcomes:
