@@ -127,7 +127,7 @@ INVALID_PLAYBOOKS = {
     "parameter's default": (VALID_CHECK, "params: {port: {type: integer, default: ssh}}\n" + HEAD, f'test.yaml:1: params.port.default: port: "ssh" {phrases.WRONG_TYPE} integer'),
     "parameter's range": (VALID_CHECK, "params: {port: {type: string, min: 1}}\n" + HEAD, phrases.RANGE_NOT_ALLOWED),
     "unknown parameter": (VALID_CHECK.replace("q.recv_q > q.send_q", "params.prot == null"), "params: {port: {type: integer, optional: true}}\n" + HEAD, 'Params has no field "prot"; did you mean "port"?'),
-    "too many lets": (VALID_CHECK + "  let: {" + ", ".join(f"v{n}: 1 + 1" for n in range(17)).replace("1 + 1", "'1'") + "}\n", HEAD, "has 17 names; at most 16"),
+    "too many lets": (VALID_CHECK + "  let: {" + ", ".join(f"v{n}: 1 + 1" for n in range(25)).replace("1 + 1", "'1'") + "}\n", HEAD, "has 25 names; at most 24"),
     "let taken": (VALID_CHECK + "  let: {q: \"1 + 1\"}\n", HEAD, '"q" is already in use'),
     "line of a block": (VALID_CHECK.replace("q.recv_q > q.send_q", "|\n    true &&\n    q.nope"), HEAD, 'test.yaml:12: findings.full.when: Queue has no field "nope"'),
     "no finding": (" []", HEAD.rstrip("\n"), "test.yaml:5: findings"),
