@@ -23,12 +23,13 @@ findings:
       queues: listen_queues.listeners.filter(q, q.inode == a.inode)
       q: queues[0]
       file_server: a.blocked_in.startsWith("nfs") || a.blocked_in.startsWith("rpc_") || a.blocked_in.contains("fuse")
+      is_watched: "!acceptors.from_earlier_release && left_open.watched"
       stalled: >-
         left_open.stalled.filter(s, s.certain && s.kind == "tcp-listener" && s.netns == q.netns && s.port == q.port)
     where: queues.size() > 0 && (params.port == null || q.port == params.port)
     when: >-
       a.blocked > 0 && !a.stopped
-      && (left_open.watched ? stalled.exists(s, s.has_clients_waiting) : a.blocked * 2 >= a.threads)
+      && (is_watched ? stalled.exists(s, s.has_clients_waiting) : a.blocked * 2 >= a.threads)
     severity: critical
     scope: {netns: q.netns, process: q.process, local: q.local, pid: a.pid}
     summary:
@@ -102,11 +103,12 @@ findings:
     let:
       queues: listen_queues.listeners.filter(q, q.inode == a.inode)
       q: queues[0]
+      is_watched: "!acceptors.from_earlier_release && left_open.watched"
       stalled: >-
         left_open.stalled.filter(s, s.certain && s.kind == "tcp-listener" && s.netns == q.netns && s.port == q.port)
       all_stopped: acceptors.acceptors.filter(o, o.inode == a.inode).all(o, o.stopped)
     where: queues.size() > 0 && (params.port == null || q.port == params.port)
-    when: "a.stopped && (left_open.watched ? size(stalled) > 0 : all_stopped)"
+    when: "a.stopped && (is_watched ? size(stalled) > 0 : all_stopped)"
     whole: true
     severity: critical
     scope: {netns: q.netns, process: q.process, local: q.local, pid: a.pid}

@@ -4,12 +4,18 @@ import pytest
 
 from bot.settings import CHECKED_OUT_PLAYBOOKS
 
-RECORDING = CHECKED_OUT_PLAYBOOKS / "cases/kernel-log/recordings/floods.yaml"
+CASES = CHECKED_OUT_PLAYBOOKS / "cases"
+FLOODS = CASES / "kernel-log/recordings/floods.yaml"
 """It was made before `kernel-log` needed the probe `addresses`."""
+STOPPED = CASES / "acceptors/recordings/stopped.yaml"
+"""It was made before `acceptors` needed the probe `left_open`."""
 
 
-@pytest.mark.parametrize(("playbook", "status"), [("kernel-log", 0), ("listen-queue", 3)])
-def test_a_missing_probe_counts_only_if_a_check_needs_it(netdiag, tmp_path, playbook, status):
-    hosts = f"hosts: {{web: {{address: recorded, transport: replay, recording: '{RECORDING}'}}}}\n"
+@pytest.mark.parametrize(
+    ("recording", "playbook", "status"),
+    [(FLOODS, "kernel-log", 0), (FLOODS, "listen-queue", 3), (STOPPED, "acceptors", 1)],
+)
+def test_a_missing_probe_counts_only_if_a_check_needs_it(netdiag, tmp_path, recording, playbook, status):
+    hosts = f"hosts: {{web: {{address: recorded, transport: replay, recording: '{recording}'}}}}\n"
     (tmp_path / "inventory" / "hosts.yaml").write_text(hosts)
     assert netdiag("diagnose", "web", playbook).exit_code == status

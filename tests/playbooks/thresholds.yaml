@@ -12,8 +12,8 @@
 acceptor-blocked:
   given: {queues: [{}], a.stopped: false}
   pairs:
-    - {left_open.watched: true, stalled: [{has_clients_waiting: true}], a.blocked: X, 0: healthy, 1: critical}
-    - {left_open.watched: false, a.threads: 10, a.blocked: X, 4: healthy, 5: critical}
+    - {is_watched: true, stalled: [{has_clients_waiting: true}], a.blocked: X, 0: healthy, 1: critical}
+    - {is_watched: false, a.threads: 10, a.blocked: X, 4: healthy, 5: critical}
 acceptor-throttled:
   pairs:
     - {queues: [{}], a.throttled: X, 1: healthy, 2: warning}

@@ -58,6 +58,8 @@ class AcceptorsFacts(PartialFacts):
 
     acceptors: list[Acceptor]
     """Processes that hold a listener whose accept queue is at least 80% full; at most 32."""
+    from_earlier_release: bool = False
+    """Whether a gate or recording of 0.4 or earlier sampled them. Those have no test of progress."""
 
 
 SCRIPT = (
@@ -112,6 +114,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
     holders: list[tuple[int, int, int]] = []
     samples: list[dict[int, dict[str, _Thread]]] = []
     processes: defaultdict[int, _Process] = defaultdict(_Process)
+    from_earlier_release = False
     for line in text.splitlines():
         match line.split():
             case ["holds", holder_pid, inode, descriptor_count]:
@@ -120,7 +123,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
                 processes[parse_number(throttled_pid)].throttled_period_counts.append(parse_number(periods))
             case ["switches", switched_pid, count]:  # only from the probe of 0.4 and earlier
                 processes[parse_number(switched_pid)].context_switch_counts.add(parse_number(count))
-            case ["look", _]:
+            case ["sample" | "look" as keyword, _]:
+                from_earlier_release = keyword == "look"
                 samples.append({})
             case _ if line:
                 pid, file, rest = parse_process_line(line)
@@ -144,6 +148,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
             for pid, inode, descriptor_count in holders
             if any(pid in sample for sample in samples)
         ],
+        from_earlier_release=from_earlier_release,
         unseen=unseen,
     )
 

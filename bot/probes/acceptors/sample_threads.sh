@@ -65,7 +65,7 @@ print_throttled() {
 
 print_throttled
 for round in 1 2 3; do
-  echo "look $round"
+  echo "sample $round"
   grep -sH '' $files
   [ $round = 3 ] || sleep 0.2 2>/dev/null || sleep 1
 done
