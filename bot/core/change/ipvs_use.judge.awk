@@ -9,16 +9,15 @@ function is_endpoint(endpoint, wanted) {
   return endpoint == wanted
 }
 
-# Returns whether this line is a connection entry of the service. Its columns are protocol, expiry, state, client,
-# service and server. The template of a port 0 service has protocol IP.
+# Returns whether this line is a connection entry of the service. The template of a port 0 service has protocol IP.
 function is_service_entry() {
-  return $1 == "entry" && ($2 == protocol || $2 == "IP") && is_endpoint($6, service)
+  return $1 == "entry" && (entry_protocol == protocol || entry_protocol == "IP") && is_endpoint(entry_service, service)
 }
 
 # Returns the seconds since the last packet of this line's connection entry.
 function find_entry_age(   left) {
-  split($3, left, ":")
-  return $4 in timeout ? timeout[$4] - left[1] * 60 - left[2] : 0
+  split(entry_expiry, left, ":")
+  return entry_state in timeout ? timeout[entry_state] - left[1] * 60 - left[2] : 0
 }
 
 # Returns whether an entry in this state is a connection that was never established.
@@ -100,17 +99,37 @@ BEGIN {
   for (k = 1; k < count; k += 2) timeout[word[k]] = word[k + 1]
 }
 
-# The columns are Conns, InPkts, OutPkts, InBytes and OutBytes.
-($1 == "before" || $1 == "after") && $2 == "->" {
+# The first word of each line names its source. The rest is the output of ipvsadm, where "->" begins a real server's row.
+{ row_server = $2 == "->" ? $3 : "" }
+$1 == "entry" {
+  entry_protocol = $2
+  entry_expiry = $3
+  entry_state = $4
+  entry_service = $6
+  entry_server = $7
+}
+$1 == "table" && row_server != "" {
+  row_forwarding = $4
+  row_weight = $5 + 0
+  row_active = $6 + 0
+  row_inactive = $7 + 0
+}
+
+($1 == "before" || $1 == "after") && row_server != "" {
   sign = $1 == "after" ? 1 : -1
-  started[$3] += sign * $4
-  received[$3] += sign * $5
-  replies[$3] += sign * $6
-  received_bytes[$3] += sign * $7
-  reply_bytes[$3] += sign * $8
-  if ($3 == server) {
+  connections = $4
+  packets_in = $5
+  packets_out = $6
+  bytes_in = $7
+  bytes_out = $8
+  started[row_server] += sign * connections
+  received[row_server] += sign * packets_in
+  replies[row_server] += sign * packets_out
+  received_bytes[row_server] += sign * bytes_in
+  reply_bytes[row_server] += sign * bytes_out
+  if (row_server == server) {
     readings++
-    has_ever_served = $5 > 2 * $4
+    has_ever_served = packets_in > 2 * connections
   }
 }
 $1 == "test" { tests[$2] = $3 }
@@ -122,23 +141,23 @@ $1 == "timeouts" {
 $1 == "neighbor" { neighbors[/FAILED|INCOMPLETE/ ? "unresolved" : "resolved"] = 1 }
 $0 == "entry complete" { is_complete = 1 }
 
-is_service_entry() && is_endpoint($7, server) {
+is_service_entry() && is_endpoint(entry_server, server) {
   age = find_entry_age()
-  if ($4 == "NONE" || $4 == "ASSURED") pinned++
+  if (entry_state == "NONE" || entry_state == "ASSURED") pinned++
   else if (protocol == "UDP") flows++
-  else if ($4 == "ESTABLISHED") open++
-  else if ($4 ~ /^CLOSED?$/) resets[age]++
-  else if (!is_unfinished_handshake($4)) add_served(age, 1)
+  else if (entry_state == "ESTABLISHED") open++
+  else if (entry_state ~ /^CLOSED?$/) resets[age]++
+  else if (!is_unfinished_handshake(entry_state)) add_served(age, 1)
   else {
     failures[age]++
     hanging++
   }
 }
 
-$1 == "table" && $2 == "->" && $3 == server {
+$1 == "table" && row_server != "" && row_server == server {
   readings++
-  is_nat = $4 == "Masq"
-  weight = $5 + 0
-  if (!is_complete && protocol == "UDP") flows = $7 + 0
-  if (!is_complete && protocol != "UDP") open = $6 + 0
+  is_nat = row_forwarding == "Masq"
+  weight = row_weight
+  if (!is_complete && protocol == "UDP") flows = row_inactive
+  if (!is_complete && protocol != "UDP") open = row_active
 }

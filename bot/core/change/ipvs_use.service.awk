@@ -39,32 +39,38 @@ function find_objection(use, has_answering) {
 
 $1 == "expires_templates" { expires_templates = $2 + 0 }
 
-is_service_entry() && $4 !~ /^(NONE|ASSURED|CLOSED?)$/ {
+is_service_entry() && entry_state !~ /^(NONE|ASSURED|CLOSED?)$/ {
   age = find_entry_age()
-  if (is_unfinished_handshake($4)) {
-    unfinished[$7]++
-    if (!($7 in failure_age) || age < failure_age[$7]) failure_age[$7] = age
-  } else if (!($7 in success_age) || age < success_age[$7]) {
-    success_age[$7] = age
+  if (is_unfinished_handshake(entry_state)) {
+    unfinished[entry_server]++
+    if (!(entry_server in failure_age) || age < failure_age[entry_server]) failure_age[entry_server] = age
+  } else if (!(entry_server in success_age) || age < success_age[entry_server]) {
+    success_age[entry_server] = age
   }
 }
 
-# The columns are the upper and lower threshold, and the active and inactive connections.
-$1 == "thresholds" && $2 == "->" && $4 + 0 > 0 && $6 + $7 >= $4 + 0 { is_full[$3] = 1 }
+$1 == "thresholds" && row_server != "" {
+  upper_threshold = $4 + 0
+  active = $6
+  inactive = $7
+  if (upper_threshold > 0 && active + inactive >= upper_threshold) is_full[row_server] = 1
+}
 
 # The service's row: "TCP 10.9.0.1:80 sh (sh-fallback) persistent 300".
 $1 == "table" && $2 == protocol {
   has_service = 1
+  scheduler = $4
+  scheduler_flags = $5
   # These schedulers keep mapping clients to a server with weight 0, and the kernel then rejects those clients.
-  hashes_to_drained = $4 == "dh" || $4 ~ /^[sm]h$/ && $5 !~ /fallback|flag-1/
+  hashes_to_drained = scheduler == "dh" || scheduler ~ /^[sm]h$/ && scheduler_flags !~ /fallback|flag-1/
   for (k = 5; k < NF; k++) {
     if ($k == "persistent") persistence = $(k + 1)
   }
 }
 
-$1 == "table" && $2 == "->" && $3 != server && $5 + 0 > 0 {
-  others[++other_count] = $3
-  forwarding[$3] = $4
+$1 == "table" && row_server != "" && row_server != server && row_weight > 0 {
+  others[++other_count] = row_server
+  forwarding[row_server] = row_forwarding
 }
 
 END {

@@ -35,39 +35,44 @@ function flatten(text) {
 # --- the installed table and the owner's limits ---
 
 # Loads a table into COMMAND, PARAMETER and SCRIPT.
-function read_table(file,   line, field, known) {
+function read_table(file,   line, field, kind, name, known) {
   while ((getline line <file) > 0) {
     split(line, field, "\t")
-    if (field[1] == "command") {
-      COMMAND[field[2]] = line
-    } else if (field[1] == "parameter" && file ~ /current\/table$/) {
-      PARAMETER[field[2]] = field[3]
-    } else if (field[1] == "script") {
+    kind = field[1]
+    name = field[2]
+    if (kind == "command") {
+      COMMAND[name] = line
+    } else if (kind == "parameter" && file ~ /current\/table$/) {
+      PARAMETER[name] = field[3]
+    } else if (kind == "script") {
       sub(/^script\t[^\t]*\t/, "", line)
-      if (field[2] in known) line = SCRIPT[field[2]] "\n" line
-      SCRIPT[field[2]] = line
-      known[field[2]] = 1
+      if (name in known) line = SCRIPT[name] "\n" line
+      SCRIPT[name] = line
+      known[name] = 1
     }
   }
 }
 
 # Loads the limits into RULE and PRIVACY. Returns what is wrong with the file.
-function read_limits(   line, word_count, word, k, choice_index, choice, line_number, valid) {
+function read_limits(   line, word_count, word, k, choice_index, choice, line_number, valid, verb, action, scope) {
   if (!OWNED) return limits " is missing, or it and its directory are not writable only by root"
   while ((getline line <limits) > 0) {
     line_number++
     sub(/#.*/, "", line)
     gsub(/[\r\t]/, " ", line)
     if (!(word_count = split(line, word, " "))) continue
+    verb = word[1]
+    action = word[2]
+    scope = word[3]
     # The probes enforce these lines themselves, because they apply in root mode too.
     if (line ~ /^ *(deny +(logs|configuration)|allow +(log-lines|private-reads)) *$/) {
-      PRIVACY[word[1] " " word[2]] = 1
+      PRIVACY[verb " " action] = 1
       continue
     }
-    valid = word[1] == "allow" && word[2] ~ /^[a-z][a-z0-9_.]*$/
-    valid = valid && (word[2] == "read" ? word_count == 2 : word[3] ~ /^(host|anywhere)$/)
+    valid = verb == "allow" && action ~ /^[a-z][a-z0-9_.]*$/
+    valid = valid && (action == "read" ? word_count == 2 : scope ~ /^(host|anywhere)$/)
     # "10.*" would also match names, and a mistyped range or network would silently match nothing.
-    if (word[2] == "connect" && word_count == 7 && word[7] ~ /^\//) word_count-- # the paths of URLs are neither
+    if (action == "connect" && word_count == 7 && word[7] ~ /^\//) word_count-- # the paths of URLs are neither
     for (k = 4; k <= word_count; k++) {
       for (choice_index = split(word[k], choice, ","); choice_index; choice_index--) {
         if (choice[choice_index] ~ /^[0-9.*]*([0-9][.]?[*]|[*][.]?[0-9])[0-9.*]*$/ ||
@@ -157,15 +162,16 @@ function find_missing_connect_rule(pid, endpoint, path, searches_body) {
 
 # Returns the shell code for the visit in RECORD.
 function compose_visit(   record_index, word, value, name, pid, word_count, k, denied, code, seen, log_entry, refusals,
-    probes, endpoint) {
+    probes, endpoint, text) {
   for (record_index = 4; record_index <= RECORDS; record_index++) {
     if (RECORD[record_index] ~ /^with\|/) {
-      if (split(RECORD[record_index], word, "|") != 3 || !(word[2] in PARAMETER)) {
-        refuse("unknown parameter " word[2] ": " reinstall)
-      }
+      word_count = split(RECORD[record_index], word, "|")
+      name = word[2]
+      text = word[3]
+      if (word_count != 3 || !(name in PARAMETER)) refuse("unknown parameter " name ": " reinstall)
       # require_type() would quote the value, which may be a secret.
-      if (word[2] == "request_query" && word[3] !~ "^(" PARAMETER[word[2]] ")$") refuse("malformed request_query")
-      value[word[2]] = require_type(word[3], PARAMETER[word[2]], word[2])
+      if (name == "request_query" && text !~ "^(" PARAMETER[name] ")$") refuse("malformed request_query")
+      value[name] = require_type(text, PARAMETER[name], name)
     }
   }
   # To ss and other tools, an empty word means "any".
@@ -287,13 +293,14 @@ function deny(reason) {
 # Appends a record (KIND|SHAPE|PID|ARGUMENT…, and |COMPARISON|EXPECTED for a check) to its function in BODY.
 function add_record(record,   word_count, word, kind, is_check, field_count, shape, pid, k, equals_at, part, j, piece,
     argv, target, subject, reason, proven, action, role, scope, template, target_template, value_template, proof,
-    proof_output, name, piece_count) {
+    proof_output, name, piece_count, command_id) {
   word_count = split(record, word, "|")
   kind = require_type(word[1], "pre|post|same|last|step|lasting|undo", "record")
-  if (word[2] == "undeclared") return deny("the action does not declare one of its commands, so it needs root mode")
-  if (!(word[2] in COMMAND)) return deny("a command of this change is not installed: " reinstall)
+  command_id = word[2]
+  if (command_id == "undeclared") return deny("the action does not declare one of its commands, so it needs root mode")
+  if (!(command_id in COMMAND)) return deny("a command of this change is not installed: " reinstall)
   # command, ID, action, role, place, template, target, values, proof, its output, placeholders
-  field_count = split(COMMAND[word[2]], shape, "\t")
+  field_count = split(COMMAND[command_id], shape, "\t")
   action = shape[3]
   role = shape[4]
   scope = shape[5]
@@ -305,7 +312,7 @@ function add_record(record,   word_count, word, kind, is_check, field_count, sha
   is_check = kind ~ /^(pre|post|same|last)$/
   # The row has 10 fields before its placeholders, and the record has 3 before its arguments: hence the offset of 7.
   if (word_count != field_count - 7 + 2 * is_check || is_check && role != "read") {
-    refuse("malformed record for " word[2])
+    refuse("malformed record for " command_id)
   }
   pid = require_type(word[3], scope == "anywhere" ? NUMBER : "0", "pid")
   split("", ARGUMENT)
@@ -396,11 +403,17 @@ function find_template(id,   shape) {
 }
 
 # Fills `namespaces` with the network namespace that a plan's preconditions require of each pid.
-function list_namespaces(plan, namespaces,   k, word) {
+function list_namespaces(plan, namespaces,   k, word, kind, command_id, pid, comparison, expected) {
   for (k = 1; k <= plan[0]; k++) {
-    if (split(plan[k], word, "|") == 6 && word[1] == "pre" && word[4] ~ /^[1-9][0-9]*$/ && word[5] == "equals" &&
-        word[6] ~ /^net:/ && find_template(word[2]) == "readlink|/proc/<pid>/ns/net") {
-      namespaces[word[4]] = word[6]
+    if (split(plan[k], word, "|") != 6) continue
+    kind = word[1]
+    command_id = word[2]
+    pid = word[4] # the command's argument
+    comparison = word[5]
+    expected = word[6]
+    if (kind == "pre" && pid ~ /^[1-9][0-9]*$/ && comparison == "equals" && expected ~ /^net:/ &&
+        find_template(command_id) == "readlink|/proc/<pid>/ns/net") {
+      namespaces[pid] = expected
     }
   }
 }
@@ -415,7 +428,7 @@ function name_namespace(record, namespaces,   word_count, word, k, text) {
 
 # Sets RESTORES to the commands that undo a confirmed change, and UNCHECKED unless `plan` first checks that the change
 # is still in effect. It may enter the same namespace through another process, because the first may have exited.
-function load_reverted_plan(reverted_plan, plan,   namespaces, checks, k, word) {
+function load_reverted_plan(reverted_plan, plan,   namespaces, checks, k, word, kind, template, pid) {
   split("", namespaces)
   list_namespaces(reverted_plan, namespaces)
   list_namespaces(plan, ENTERED)
@@ -424,9 +437,12 @@ function load_reverted_plan(reverted_plan, plan,   namespaces, checks, k, word) 
   }
   for (k = 1; k <= reverted_plan[0]; k++) {
     split(reverted_plan[k], word, "|")
-    if (word[1] == "proven") RESTORES[name_namespace(reverted_plan[k], namespaces)] = 1
-    if (word[1] != "post") continue
-    if (find_template(word[2]) ~ /[|]\/proc\/<pid>\/(ns\/net|stat)$/ && word[4] in namespaces) continue
+    kind = word[1]
+    if (kind == "proven") RESTORES[name_namespace(reverted_plan[k], namespaces)] = 1
+    if (kind != "post") continue
+    template = find_template(word[2])
+    pid = word[4] # the command's argument
+    if (template ~ /[|]\/proc\/<pid>\/(ns\/net|stat)$/ && pid in namespaces) continue
     if (!(name_namespace(reverted_plan[k], namespaces) in checks)) UNCHECKED = 1
   }
 }

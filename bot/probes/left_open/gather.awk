@@ -37,20 +37,25 @@ function left_open(   i, before, had_queue, has_unix_server, records, entered, s
 # Returns whether a socket of a protocol has a receive queue. In the host's own namespace, it must have had one in the
 # first sample too, and a UDP socket must still be receiving: many programs never read a socket that they only send on.
 # In the first sample, it writes the `backlog` records.
-function left_open_has_backlog(i, protocol, before,   k, path, line, word, rows, state, found) {
+function left_open_has_backlog(i, protocol, before,   k, path, line, word, rows, state, found, tcp_state_code, queues,
+    inode, drops) {
   for (k = 0; k < 2; k++) {
     if (!sockets_of(i, toupper(protocol) (k ? 6 : ""), "inuse")) continue
     path = net(i, protocol (k ? 6 : ""))
     for (rows = 0; rows < LEFT_OPEN_MAX_ROWS && (getline line <path) > 0; rows++) {
-      # Columns: state (4), send and receive queue (5), inode (10), drops of a UDP socket (13). A FIN counts as one byte.
-      if (line ~ / [0-9A-F]+:00000000 0[0-9]:/ || split(line, word) < 13 || word[10] !~ /^[1-9]/) continue
-      if (word[5] ~ /:00000001$/ && !is_listen_state(word[4])) continue
-      state = protocol == "udp" ? word[5] ":" word[13] : "-"
+      if (line ~ / [0-9A-F]+:00000000 0[0-9]:/ || split(line, word) < 13) continue
+      tcp_state_code = word[4]
+      queues = word[5]
+      inode = word[10]
+      drops = word[13] # only in the table of UDP
+      # A FIN counts as one byte.
+      if (inode !~ /^[1-9]/ || queues ~ /:00000001$/ && !is_listen_state(tcp_state_code)) continue
+      state = protocol == "udp" ? queues ":" drops : "-"
       if (SAMPLE == 1) {
-        if (found++ < 100) carry("backlog " word[10] " " state)
+        if (found++ < 100) carry("backlog " inode " " state)
       } else if (i != OWN || !has_record("backlog-listed")) {
         found = 1
-      } else if (word[10] in before && (state == "-" || state != before[word[10]])) {
+      } else if (inode in before && (state == "-" || state != before[inode])) {
         found = 1
       }
     }

@@ -31,29 +31,31 @@ function ss_command(id, pid, arguments) {
 }
 
 # Lists the TCP sockets. Returns whether ss answered.
-function list_tcp(id, pid,   command, answered, state, waiting, local, remote, port, inode) {
+function list_tcp(id, pid,   command, answered, state, receive_queue, send_queue, waiting, local, remote, port, inode) {
   command = id in only_listeners ? " ss -tlne" : " ss -tanie exclude time-wait exclude syn-recv"
   command = ss_command(id, pid, unprivileged command)
   while ((command | getline) > 0) {
     if (!answered) answered = /Recv-Q/
     if (!/^[ \t]/) {
       state = tcp_state($1)
-      if (($4 $5) !~ /^[][0-9A-Za-z.:%*_-]+$/) state = ""
-      waiting = $2 - (state == "CLOSE-WAIT" && $2 > 0) # the FIN counts as one byte
+      receive_queue = $2 + 0
+      send_queue = $3 + 0
       local = $4
       remote = $5
+      if ((local remote) !~ /^[][0-9A-Za-z.:%*_-]+$/) state = ""
+      waiting = receive_queue - (state == "CLOSE-WAIT" && receive_queue > 0) # the FIN counts as one byte
       port = local
       sub(/.*:/, id " ", port)
       inode = field("ino") ""
       if (state == "LISTEN") {
         listens[port] = 1
         add_socket(inode, id, "tcp-listener", local, port, waiting)
-        is_full[inode] = $2 > $3
+        is_full[inode] = receive_queue > send_queue
       } else if (state != "" && inode != "0") {
         if (port in listens) add_socket(inode, id, "tcp-accepted", local, port, waiting)
         else add_socket(inode, id, "tcp-outgoing", remote, id " " remote, waiting)
         peer[inode] = remote
-        unsent[inode] = $3 + 0
+        unsent[inode] = send_queue
         has_left[inode] = state != "ESTAB"
       }
     } else if (state ~ /^(ESTAB|CLOSE-WAIT)$/ && inode != "0") {
@@ -73,14 +75,17 @@ function list_tcp(id, pid,   command, answered, state, waiting, local, remote, p
 }
 
 # Lists the UDP sockets, and counts the datagrams that processes have read in the namespace.
-function list_udp(id, pid,   k, path, rows, count) {
+function list_udp(id, pid,   k, path, rows, count, local, queues, inode) {
   for (k = 0; k < 2; k++) {
     path = "/proc/" pid "/net/udp" (k ? 6 : "")
     while ((getline <path) > 0) {
       rows++
-      if ($10 !~ /^[1-9]/) continue
-      add_socket($10, id, "udp", $2, id " " $10, from_hex(substr($5, 10)))
-      drops[$10] = $13
+      local = $2
+      queues = $5
+      inode = $10
+      if (inode !~ /^[1-9]/) continue
+      add_socket(inode, id, "udp", local, id " " inode, from_hex(substr(queues, 10)))
+      drops[inode] = $13
     }
     close(path)
     path = "/proc/" pid "/net/snmp" (k ? 6 : "")
@@ -104,32 +109,36 @@ function from_hex(digits,   k, value) {
 function unsigned(inode) { return sprintf("%.0f", inode < 0 ? inode + 4294967296 : inode) }
 
 # Lists the unix sockets, except those with a line break in their name. Returns whether ss answered.
-function list_unix(id, pid,   command, answered, inode, path, k) {
+function list_unix(id, pid,   command, answered, type, state, receive_queue, send_queue, inode, path, k) {
   command = ss_command(id, pid, "ss -xan not src '*\n*'")
   while ((command | getline) > 0) {
     if (!answered) answered = /Recv-Q/
-    # Columns: type, state, Recv-Q, Send-Q, path, inode, "*", the peer's inode.
     if (NF < 8 || $1 !~ /^u_/) continue
+    type = $1
+    state = $2
+    receive_queue = $3 + 0
+    send_queue = $4 + 0
+    # The path may have spaces. It is followed by the inode, "*" and the peer's inode.
     inode = unsigned($(NF - 2))
     path = $5
     for (k = 6; k < NF - 2; k++) path = path " " $k
     gsub(/[^ -~]/, "?", path)
     peer[inode] = unsigned($NF)
-    if ($2 == "LISTEN") {
-      add_socket(inode, id, "unix-listener", path, id " " path, $3)
-      is_full[inode] = $3 > $4
+    if (state == "LISTEN") {
+      add_socket(inode, id, "unix-listener", path, id " " path, receive_queue)
+      is_full[inode] = receive_queue > send_queue
       continue
     }
-    unsent[inode] = $4 + 0
-    if ($1 == "u_dgr") {
-      add_socket(inode, id, "unix-datagram", path, id " " path, $3)
+    unsent[inode] = send_queue
+    if (type == "u_dgr") {
+      add_socket(inode, id, "unix-datagram", path, id " " path, receive_queue)
     } else if (path != "*") {
-      add_socket(inode, id, "unix-accepted", path, id " " path, $3)
+      add_socket(inode, id, "unix-accepted", path, id " " path, receive_queue)
     } else {
       # A client has no peer until it is accepted.
-      if ($2 == "ESTAB" && !$NF && !admitted[inode]++ && round > 1) arrivals[id]++
+      if (state == "ESTAB" && peer[inode] == "0" && !admitted[inode]++ && round > 1) arrivals[id]++
       path = peer[inode] in name ? name[peer[inode]] : "*"
-      add_socket(inode, id, "unix-outgoing", path, id " " path, $3)
+      add_socket(inode, id, "unix-outgoing", path, id " " path, receive_queue)
     }
   }
   close(command)

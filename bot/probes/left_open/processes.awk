@@ -1,17 +1,20 @@
 # Finds the processes that hold the sockets, and what their threads are doing.
 
 # Loads `owner` and `holders` by inode, and stores the targets of the descriptors of the processes in `limit`.
-function read_descriptors(targets,   command, inode) {
+function read_descriptors(targets,   command, pid, descriptor, target, inode) {
   command = ENVIRON["LIST_DESCRIPTORS"] "list_descriptors /proc/[0-9]*/fd"
   split("", open_count)
   while ((command | getline) > 0) {
-    open_count[$1]++
-    if ($1 in limit) targets[$1, $2] = $3
-    if ($3 !~ /^(socket|pipe):\[[0-9]+\]$/) continue
-    inode = $3
+    pid = $1
+    descriptor = $2
+    target = $3
+    open_count[pid]++
+    if (pid in limit) targets[pid, descriptor] = target
+    if (target !~ /^(socket|pipe):\[[0-9]+\]$/) continue
+    inode = target
     gsub(/^socket:.|.$/, "", inode)
-    if (inode in listed) update_owner(inode, $1, $2)
-    if (!holds[inode, $1]++ && length(holders[inode]) < 2000) holders[inode] = holders[inode] " " $1
+    if (inode in listed) update_owner(inode, pid, descriptor)
+    if (!holds[inode, pid]++ && length(holders[inode]) < 2000) holders[inode] = holders[inode] " " pid
   }
   close(command)
 }
@@ -39,14 +42,15 @@ function sample_threads(sample,   pid, files, command, part, path, line) {
     close(path)
     sub(/.*\) /, "", line)
     split(line, part)
-    ticks[pid, sample] = part[12] + part[13]
+    ticks[pid, sample] = part[12] + part[13] # utime and stime
   }
   if (files == "") return
   command = "for file in" files "; do echo $file; done | xargs grep -sHE '^(State|[a-z]*_ctxt_switches):'"
   while ((command | getline) > 0) {
     split($1, part, "/")
-    if ($1 ~ /State:$/) states[part[3], sample] = states[part[3], sample] $2
-    else switches[part[3], sample] += $2
+    pid = part[3]
+    if ($1 ~ /State:$/) states[pid, sample] = states[pid, sample] $2
+    else switches[pid, sample] += $2
   }
   close(command)
 }

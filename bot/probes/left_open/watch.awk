@@ -8,13 +8,15 @@ function uptime(   line) {
 }
 
 # Lists the sockets once more. Returns whether there is anything left to watch.
-function take_round(   key, part, answered, inode, needed) {
+function take_round(   key, part, protocol, id, answered, inode, needed) {
   round++
   for (key in listings) {
     split(key, part)
-    if (part[1] == "tcp") answered = list_tcp(part[2], listings[key])
-    else if (part[1] == "udp") answered = list_udp(part[2], listings[key])
-    else answered = list_unix(part[2], listings[key])
+    protocol = part[1]
+    id = part[2]
+    if (protocol == "tcp") answered = list_tcp(id, listings[key])
+    else if (protocol == "udp") answered = list_udp(id, listings[key])
+    else answered = list_unix(id, listings[key])
     # The sockets of a namespace that has ended count as closed.
     if (!answered && proc_value("/proc/" listings[key] "/status", "PPid:") != "") not_listed[key] = 1
   }
@@ -22,7 +24,8 @@ function take_round(   key, part, answered, inode, needed) {
   for (inode in pending) needed[space[inode]] = 1
   for (key in listings) {
     split(key, part)
-    if (!(part[2] in needed || part[2] in has_table)) delete listings[key]
+    id = part[2]
+    if (!(id in needed || id in has_table)) delete listings[key]
   }
   return pending_count + table_count
 }
@@ -46,19 +49,21 @@ function watch(began,   before, after, watch_began, seconds, sampled_seconds, pi
   for (pid in named) print "process", pid
 }
 BEGIN { CONVFMT = "%.20g" }
-# Columns: pid, limit, and the namespace as "net:[ID]".
 $1 == "table" {
-  gsub(/[^0-9]/, "", $4)
-  limit[$2] = $3
-  table_space[$2] = $4
-  has_table[$4] = ++table_count
-  listings["tcp " $4] = listings["udp " $4] = listings["unix " $4] = $2
+  plan_pid = $2
+  limit[plan_pid] = $3
+  plan_space = $4
+  gsub(/[^0-9]/, "", plan_space) # it comes as "net:[ID]"
+  table_space[plan_pid] = plan_space
+  has_table[plan_space] = ++table_count
+  listings["tcp " plan_space] = listings["udp " plan_space] = listings["unix " plan_space] = plan_pid
 }
-$1 == "listeners" {
-  only_listeners[$2] = 1
-  listings["tcp " $2] = $3
+$1 ~ /^(tcp|udp|unix|listeners)$/ {
+  plan_space = $2
+  plan_pid = $3
+  if ($1 == "listeners") only_listeners[plan_space] = 1
+  listings[($1 == "listeners" ? "tcp" : $1) " " plan_space] = plan_pid
 }
-$1 ~ /^(tcp|udp|unix)$/ { listings[$1 " " $2] = $3 }
 END {
   getline release <"/proc/sys/kernel/osrelease"
   # Before Linux 4.18, a full UDP queue keeps its size while it is being read.
