@@ -20,11 +20,18 @@ SECURITY_REVISION = 1
 """Raise it when a probe of an earlier release turns out to be unsafe. The installer then removes the earlier probes."""
 GATE_PATH = "/usr/libexec/netdiag/gate"
 REINSTALL_ADVICE = "run the installer from `netdiag gate script` on the host"
-MISSING_PROBE_REASON = f"this version is not installed: {REINSTALL_ADVICE}"
-"""How the gate's error begins for a probe file that it does not have."""
+MISSING_PROBE_REASON = "this version is not installed:"
+"""How the gate's error begins for a probe file that it does not have. The advice after it may be reworded."""
+_OUTDATED_GATE_ERRORS = (MISSING_PROBE_REASON, "unknown parameter ", "the gate speaks protocol ")
+"""These are part of the protocol, because installed gates send them."""
 _REFUSED_STATUS = 77
 _MAX_INTERVAL_CENTISECONDS = 3000
 """The longest time between two samples that the gate accepts, in hundredths of a second."""
+
+
+def is_outdated_gate(reason: str) -> bool:
+    """Whether the reason for a failed visit or probe is that the gate does not know the request."""
+    return any(error in reason for error in _OUTDATED_GATE_ERRORS)
 
 
 def make_digest(text: str) -> str:

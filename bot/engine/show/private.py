@@ -8,7 +8,7 @@ from typing import Any
 from bot.core.audit import AuditEvent
 from bot.core.durations import format_duration
 from bot.core.errors import RequestError, closest_name
-from bot.core.gate.requests import MISSING_PROBE_REASON, REINSTALL_ADVICE
+from bot.core.gate.requests import REINSTALL_ADVICE, is_outdated_gate
 from bot.core.hosts.host import Host, HostFailure, Transport
 from bot.core.people import AccountStatus
 from bot.core.report.counts import Row
@@ -123,7 +123,7 @@ class PrivateReader:
             return Unknown(f"{visit.describe_without(self.host.name)}. {visit.remedy}")
         facts = visit.facts(self._probe.name)
         if not isinstance(facts, PrivateFacts):
-            if MISSING_PROBE_REASON in _explain(facts):
+            if is_outdated_gate(_explain(facts)):
                 raise RequestError(f"the gate of {self.host.name} is too old for this. To upgrade, {REINSTALL_ADVICE}")
             return Unknown(_explain(facts))
         if not facts.is_allowed:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from bot.core.errors import RequestError
-from bot.core.gate.requests import REINSTALL_ADVICE
+from bot.core.gate.requests import REINSTALL_ADVICE, is_outdated_gate
 from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.host import Host, HostFailure, Transport
 from bot.core.report.counts import COLUMNS, MAX_LISTED_ROWS, HostCounts
@@ -28,8 +28,6 @@ from bot.probes.netns.names import HOST, get_name, resolve_namespace
 MAX_FILTER_LENGTH = 200
 MAX_COMPARED_ENDS = 5
 """The connections of each host are compared with those of every other one, so the cost is quadratic."""
-_OUTDATED_GATE = "`netdiag gate script`"
-"""Every release's gate has this in its answer to a probe or parameter that it does not know."""
 _NAMESPACE_LABELS = replace(netns_probe.PROBE, after=netns_probe.PROBE.labels)
 """Asking the service manager takes longer than a listing, and a process's cgroup names its unit too."""
 
@@ -73,7 +71,7 @@ class TopicReader:
 
     def _is_refused_as_unknown(self, visit: VisitResult) -> bool:
         outcome = visit if isinstance(visit, HostFailure) else visit.facts(self.topic.probe.name)
-        return isinstance(outcome, HostFailure | Unknown) and _OUTDATED_GATE in outcome.reason
+        return isinstance(outcome, HostFailure | Unknown) and is_outdated_gate(outcome.reason)
 
     async def _visit_topic(self, host: Host, netns_id: str = "") -> VisitResult:
         selection = self.topic.select(self.match, netns_id)
