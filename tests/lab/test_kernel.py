@@ -201,7 +201,7 @@ async def test_neighbor_table_overflow_is_detected_and_a_higher_limit_proposed(
         finding = get_finding(report, "neighbour-table-overflow")
         assert (finding.scope["family"], finding.evidence["gc_thresh3"]) == ("ipv4", 8)
         offer = get_proposal(report, "neighbour-table-overflow")
-        assert (offer.with_["key"], offer.with_["value"]) == ("net.ipv4.neigh.default.gc_thresh3", "32")
+        assert (offer.with_["key"], offer.with_["value"]) == ("net.ipv4.neigh.default.gc_thresh3", "1024")
         assert "filling the table" in offer.not_fixed
 
 

@@ -88,7 +88,7 @@ def test_nothing_is_proposed_when_the_server_itself_asks_for_no_more_than_somaxc
     commands = [step["run"] for finding in report["findings"] for step in finding["by_hand"] if step["run"]]
     commands += cause["inspect"]
     for command in commands:
-        assert machine.sh(command), command
+        assert machine.sh(command.removeprefix("watch -n 0.2 ")), command  # watch needs a terminal
 
 
 def test_nginx_applies_a_changed_backlog_at_a_reload_but_not_a_raised_somaxconn(machine: Machine) -> None:
