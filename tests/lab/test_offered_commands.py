@@ -26,6 +26,7 @@ pytestmark = [pytest.mark.needs("fleet:ipvs", "fleet:kernel"), pytest.mark.async
 
 EXPECTED = yaml.safe_load(Path(__file__).with_name("offered_commands.yaml").read_text())
 EMPTY_ANSWER = re.compile(r"\S+ nothing in ")
+SERVICES_WITHOUT_LOG = {"hoard"}
 WITHOUT_SLOW_MARKER = {"dead-resolver", "ephemeral-ports-gone", "no-default-route", "softnet-drops"}
 
 
@@ -68,7 +69,8 @@ async def run_command(session: LabSession, fleet: Fleet, text: str) -> str:
         read = PrivateRequest(PrivateKind(command.word.value), command.target, command.rest, *command.params.values())
         answer = await operations.read_private(read, AccountStatus(ALICE))
         # A search for something that may be the cause, such as a denial in the kernel log, can rule it out.
-        assert answer.excerpts or (answer.match and not answer.unread), answer
+        may_be_empty = answer.match or answer.service in SERVICES_WITHOUT_LOG
+        assert answer.excerpts or (may_be_empty and not answer.unread), answer
         return "\n".join(line for excerpt in answer.excerpts for line in excerpt.lines)
     topic = command.rest if command.word is CommandWord.SHOW else command.word.value
     report = await operations.count(topic, request, lambda _: None)

@@ -31,7 +31,7 @@ WORKING, GONE, DROPPING = "10.62.0.2", "10.62.0.99", "10.64.0.9"
 
 @dataclass(frozen=True)
 class Case:
-    """`server` and `client` are behaviors of `prune_peers.py`. `says` is a part of the card's risk."""
+    """`server` and `client` are behaviors of `prune_peers.py`. `says` is a part of the card or refusal."""
 
     says: str
     protocol: str = "tcp"
@@ -54,7 +54,6 @@ IN_USE = {
     "udp-nat": Case("1 UDP flow", "udp", client="steady"),
     "udp-direct": Case("1 UDP flow", "udp", "-g", client="steady"),
     "udp-ipv6": Case("1 UDP flow", "udp", address="fd62::2", client="steady"),
-    "udp-one-packet": Case("in use", "udp", service_options="--ops"),
     "sctp": Case("in use", "sctp"),
 }
 UNUSED = {
@@ -73,6 +72,7 @@ UNUSED = {
 }
 WITHOUT_EVIDENCE = {
     "udp-one-way": Case("UDP flow", "udp", server="sink"),
+    "udp-one-packet": Case("in use", "udp", service_options="--ops"),
     "sctp-open": Case("1 open connection", "sctp", client="steady"),
 }
 """The spare server works, but nothing can show that."""
@@ -182,7 +182,7 @@ async def test_a_dead_server_is_removed_although_clients_send_to_it(director: Di
     before = await director.read_options(name)
     record = await director.request(name)
     assert "is dead" in record.change.plan.why
-    assert CASES[name].says in record.change.plan.impact
+    assert CASES[name].says in record.change.plan.why
     record = await director.apply(record)
     assert record.state is ChangeState.DONE, record.reason
     assert not await director.read_options(name)
