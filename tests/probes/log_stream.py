@@ -3,8 +3,9 @@
 import subprocess
 from collections.abc import Iterable
 
-from bot.probes._shared.logs.script import MAX_LOG_BYTES, SEARCH_PROGRAM
+from bot.probes._shared.logs.script import MAX_LOG_BYTES, PARSE_ERRORS, SEARCH_ERRORS
 
+SEARCH_PROGRAM = PARSE_ERRORS + SEARCH_ERRORS
 NOW = 1767322810
 """2026-01-02 03:00:10 UTC."""
 

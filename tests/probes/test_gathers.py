@@ -12,7 +12,7 @@ import pytest
 
 from bot.core.visit.output import parse_output, split_sections
 from bot.core.visit.probe import Probe, Unknown
-from bot.core.visit.program import compose_program, with_dependencies
+from bot.core.visit.program import compose_library, compose_probe_file, compose_program
 from bot.probes import catalog, identity, links, resolver, routes
 from tests.shells import EACH_SHELL
 from tests.support.namespaces import UNSHARE
@@ -184,10 +184,11 @@ def test_skip_patterns_of_other_probes_hide_no_lines_from_a_probe(name: str) -> 
 
 
 def test_all_probes_together_fit_into_the_environment() -> None:
-    """A variable of 128 kB or more makes the common run fail, and each section starts processes of its own."""
-    program = compose_program(with_dependencies(catalog(), catalog()), nonce=NONCE)
-    print_sizes = '\nrun_visit() { for name in $sent; do eval "echo \\${#$name}"; done; }\nrun_visit '
-    output = subprocess.check_output(["dash"], input=program.replace("\nrun_visit ", print_sizes).encode())
+    """Linux limits each argument and variable to 128 kB. A gate has the scripts uncompacted, so its are the longest."""
+    probe_files = "".join(map(compose_probe_file, catalog().values()))
+    print_sizes = r'for name in $sent; do eval "echo \${#$name}"; done'
+    program = f"{{ {compose_library()}{probe_files}{print_sizes}; }}"  # the library replaces its standard input
+    output = subprocess.check_output(["dash"], input=program.encode())
     sizes = [int(size) for size in output.split()]
     assert 0 < max(sizes) <= 120_000, sizes
-    assert sum(sizes) <= 700_000, "Linux usually allows 2 MB for the environment and the arguments together"
+    assert sum(sizes) <= 1_000_000, "Linux usually allows 2 MB for the environment and the arguments together"

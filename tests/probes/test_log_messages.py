@@ -10,14 +10,14 @@ import yaml
 
 from bot.core.visit.quotes import find_quotes
 from bot.probes import kernel_log
-from bot.probes._shared.logs.script import SEARCH_PROGRAM
+from bot.probes._shared.logs.script import PARSE_ERRORS
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts
 from bot.probes.failing_flows.logs import split_logs
 from bot.probes.failing_flows.script import LAST_MESSAGES
 from bot.probes.keepalived_log import REDUCE
 from bot.probes.keepalived_log.events import parse_events
 from tests.probes import keepalived_logs
-from tests.probes.log_stream import NOW, frame_log, run_awk, search, select_findings
+from tests.probes.log_stream import NOW, SEARCH_PROGRAM, frame_log, run_awk, search, select_findings
 from tests.shells import EACH_AWK_LINE
 
 ERRORS = (
@@ -154,7 +154,7 @@ def test_a_message_is_reported_as_known_phrases_and_an_address(awk: str) -> None
     assert {line: read_log(awk, line).split(" ", 3)[3].strip() for line in DESCRIPTIONS} == DESCRIPTIONS
 
 
-@pytest.mark.parametrize("program", [SEARCH_PROGRAM, LAST_MESSAGES], ids=["recent", "own"])
+@pytest.mark.parametrize("program", [SEARCH_PROGRAM, PARSE_ERRORS + LAST_MESSAGES], ids=["recent", "own"])
 def test_no_secret_of_an_application_log_is_printed(awk: str, program: str) -> None:
     lines = dict(add_secrets([*ERRORS, *DESCRIPTIONS] * 4, seed=1, inside=True))
     outputs = [run_awk(awk, program, frame_log(repeat(line)), now=f"{NOW} +0000") for line in lines]

@@ -5,8 +5,7 @@ import time
 
 import pytest
 
-from bot.probes._shared.logs.script import SEARCH_PROGRAM
-from tests.probes.log_stream import NOW, frame_log, run_awk, search, select_findings
+from tests.probes.log_stream import NOW, SEARCH_PROGRAM, frame_log, run_awk, search, select_findings
 from tests.shells import EACH_AWK_LINE
 
 REFUSED = "connect() failed: refused"

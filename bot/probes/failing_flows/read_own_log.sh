@@ -11,6 +11,6 @@ read_own_log() {
   explained_pids="$explained_pids$1 "
   (
     prepare_logs || exit 0
-    print_process_logs "$1" | awk -v pid="$1" -v now="$log_clock" -v quoting="$quoting" "$LAST_MESSAGES"
+    print_process_logs "$1" | awk -v pid="$1" -v now="$log_clock" -v quoting="$quoting" "$PARSE_ERRORS$LAST_MESSAGES"
   )
 }

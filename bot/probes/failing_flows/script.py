@@ -5,7 +5,7 @@ from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.probes._shared.conntrack import LIST_CONNTRACK
 from bot.probes._shared.flow import HEX_ADDRESS
-from bot.probes._shared.logs.script import DESCRIBE_ERRORS, LOG_FUNCTIONS, PARSE_LINES, PROCESS_LOGS, SEARCH_LOGS
+from bot.probes._shared.logs.script import LOG_FUNCTIONS, PROCESS_LOGS, SEARCH_LOGS
 from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS
 from bot.probes._shared.text import EXPECT_OUTPUT, REPORT_INACCESSIBLE, require_tools
 
@@ -24,7 +24,7 @@ GATHER = Gather(
 )
 
 GROUP_UNREPLIED = read_script(__name__, "group_unreplied.awk")
-LAST_MESSAGES = PARSE_LINES + DESCRIBE_ERRORS + read_script(__name__, "last_messages.awk")
+LAST_MESSAGES = read_script(__name__, "last_messages.awk")
 READ_LOGS = (
     LOG_FUNCTIONS + SEARCH_LOGS + PROCESS_LOGS + read_script(__name__, "read_own_log.sh", LAST_MESSAGES=LAST_MESSAGES)
 )

@@ -82,19 +82,22 @@ PARSE_LINES = (
     + read_script(__name__, "messages.awk")
 )
 """The beginning of an awk program that defines `search_log()`, with functions for the time and message of a line."""
-DESCRIBE_ERRORS = read_script(__name__, "classify.awk") + read_script(
-    __name__, "describe_line.awk", PHRASES="|".join((*PHRASES, *OTHER_ERRORS)), SERVICES="|".join(SERVICES)
-)
-"""awk functions that recognize an error, and reduce it to known phrases."""
-SEARCH_PROGRAM = (
+PARSE_ERRORS = (
     PARSE_LINES
-    + DESCRIBE_ERRORS
-    + READ_HAPROXY_LOG
+    + read_script(__name__, "classify.awk")
+    + read_script(
+        __name__, "describe_line.awk", PHRASES="|".join((*PHRASES, *OTHER_ERRORS)), SERVICES="|".join(SERVICES)
+    )
+)
+"""`PARSE_LINES`, with awk functions that recognize an error and reduce it to known phrases."""
+SEARCH_ERRORS = (
+    READ_HAPROXY_LOG
     + read_script(__name__, "search.matches.awk", OTHER_ERRORS="|".join(OTHER_ERRORS), MAX_MATCHES=1_000)
     + read_script(
         __name__, "search.awk", BURST_SECONDS=BURST_SECONDS, MAX_MESSAGES=MAX_MESSAGES_PER_LOG, MAX_ERROR_ROWS=400
     )
 )
+"""The rest of the awk program of `search_logs`, after `PARSE_ERRORS`."""
 SEARCH_LOGS = read_script(
     __name__,
     "find_in_directories.sh",
@@ -105,11 +108,12 @@ SEARCH_LOGS = read_script(
     "search.sh",
     LOG_WINDOW_SECONDS=LOG_WINDOW_SECONDS,
     MAX_LOG_BYTES=MAX_LOG_BYTES,
-    SEARCH_LOGS=SEARCH_PROGRAM,
+    PARSE_ERRORS=PARSE_ERRORS,
+    SEARCH_ERRORS=SEARCH_ERRORS,
     MAX_WORKERS=8,
     MAX_DESCRIPTORS=8_192,
     SELECT_PROCESSES=read_script(
         __name__, "select_processes.awk", MAX_TABLES=8, MAX_SAMPLED=32, LOWEST_DESCRIPTORS=128
     ),
 )
-"""The shell function `search_logs`. It needs `LOG_FUNCTIONS`."""
+"""The shell function `search_logs`, and the variable `PARSE_ERRORS`. It needs `LOG_FUNCTIONS`."""

@@ -27,7 +27,7 @@ search_journal() {
   # Without --system, journalctl would not fail for a login that may read only its own entries.
   [ "$drop_tool" != none ] || set -- --system
   print_journal "$MAX_LOG_BYTES" --since="-${LOG_WINDOW_SECONDS}s" "$@" |
-    awk -v now="$log_clock" -v quoting="$quoting" "$SEARCH_LOGS"
+    awk -v now="$log_clock" -v quoting="$quoting" "$PARSE_ERRORS$SEARCH_ERRORS"
 }
 
 # Prints the rows of `search.awk`, and then "logs searched".
@@ -42,7 +42,8 @@ search_logs() (
       # The readers run side by side, so that nobody's files can delay those of another.
       reader\ *)
         if enter_reader ${row#* }; then
-          exec_reader log "$MAX_LOG_BYTES" ${row#* } | awk -v now="$log_clock" -v quoting="$quoting" "$SEARCH_LOGS"
+          exec_reader log "$MAX_LOG_BYTES" ${row#* } |
+            awk -v now="$log_clock" -v quoting="$quoting" "$PARSE_ERRORS$SEARCH_ERRORS"
         fi &
         ;;
       *) printf '%s\n' "$row" ;;
