@@ -17,6 +17,7 @@ findings:
     as: q
     let:
       shaper: ([q.kind] + q.ancestors).exists(kind, kind in ["tbf", "htb", "hfsc", "cbq", "cake", "netem"])
+      has_classes: ([q.kind] + q.ancestors).exists(kind, kind in ["htb", "hfsc", "cbq"])
       ownerless_sockets: >-
         q.netns in sockstat.namespaces && sockstat.namespaces[q.netns].adrift != null ?
         sockstat.namespaces[q.netns].adrift : 0
@@ -81,8 +82,13 @@ findings:
           - qdisc.reset: {netns: "{q.netns}", device: "{q.device}", how: flush}
             notes: If the backlog returns, follow the manual steps.
     manual_steps:
-      - when: shaper
-        text: Find the qdisc or class whose rate is too low, and raise it with tc
+      - when: has_classes
+        text: Find the class whose rate is too low, and raise it with tc
+        command: show qdiscs interface={q.device}
+        run: tc -s class show dev {q.device}
+        netns: q.netns
+      - when: shaper && !has_classes
+        text: Find the qdisc whose rate is too low, and raise it with tc
         command: show qdiscs interface={q.device}
         run: tc -s qdisc show dev {q.device}
         netns: q.netns

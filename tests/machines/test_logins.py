@@ -82,7 +82,7 @@ def test_following_doctor_advice_fixes_all_sudo_obstacles(machine: Machine, netd
 def test_without_sudo_hidden_processes_are_unknown_and_not_healthy(machine: Machine, netdiag: Netdiag) -> None:
     machine.sh("rm /etc/sudoers.d/netdiag; mount -o remount,hidepid=2 /proc")
     host = netdiag.diagnose(machine)
-    assert (host["status"], host["findings"]) == ("unknown", [])
+    assert (host["status"], [finding["id"] for finding in host["findings"]]) == ("unknown", ["logs-not-searched"])
     assert "NOPASSWD" in host["not_root"]
 
 
