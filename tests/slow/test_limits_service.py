@@ -299,7 +299,7 @@ async def test_alert_diagnoses_per_hour_and_hosts_per_diagnosis_are_limited(tmp_
     [
         (lambda n: "h0".ljust(n, "*"), 2000, 39_000, "the limit is 2000"),
         (lambda n: "h0" + " clock" * (n - 1), 50, 300, "the limit is 50"),
-        (lambda n: f"set h0 net.core.somaxconn=5000 because {'x' * n}", 300, 1900, "300"),
+        (lambda n: f"set h0 net.core.somaxconn=5000 because {'x' * n}", 300, 1900, "in the form"),
     ],
     ids=["characters", "words", "reason"],
 )
