@@ -99,7 +99,7 @@ BEGIN {
   for (k = 1; k < count; k += 2) timeout[word[k]] = word[k + 1]
 }
 
-# The first word of each line names its source. The rest is the output of ipvsadm, where "->" begins a real server's row.
+# The first word of each line names its source. In the listings of IPVS, "->" begins a real server's row.
 { row_server = $2 == "->" ? $3 : "" }
 $1 == "entry" {
   entry_protocol = $2
