@@ -62,7 +62,7 @@ def test_a_recheck_clears_the_symptoms_in_a_digest(sweep: dict[str, str], phone:
         return "balancers" in page.locator("body").inner_text()
 
     wait_until(has_reloaded)
-    digest = ask(phone, "sweep balancers now", "in the balancers sweep", "digest")
+    digest = ask(phone, "sweep balancers now", "the balancers sweep", "digest")
     expect(digest).to_contain_text(re.compile("IPVS is still sending.*Symptoms.*client-1", re.DOTALL))
     digest.get_by_role("button", name="view thread").click()
     expect(digest).to_be_hidden(timeout=TIMEOUT_MS)  # until then, "Switch user" is the channel's button

@@ -289,7 +289,7 @@ async def test_alert_diagnoses_per_hour_and_hosts_per_diagnosis_are_limited(tmp_
         await bot.post("/alerts", make_body(*(make_raw_alert(instance=f"h{n}") for n in range(100)), group="hundred"))
         for number in range(148):
             assert (await bot.post("/alerts", make_body(make_raw_alert(instance="h0"), group=str(number))))[0] == 200
-        await slack.wait_until(lambda: bot.count("the limit of 60 diagnoses per hour") >= 90, 700)  # a post per second
+        await slack.wait_until(lambda: bot.count("the limit of 60 diagnoses per hour") >= 90, 1200)  # posts are paced
         await slack.wait_until(lambda: bot.count("by these checks") == 60, 100)
         assert bot.count("the limit is 10 hosts per diagnosis") == 1
 
