@@ -11,6 +11,9 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from tests.e2e.conftest import Demo
 from tests.e2e.story import PHONE, TIMEOUT_MS, click_and_confirm
 
+STABILITY_WAIT_MS = 60_000
+"""A prune is applied only once its server has been dead for this long."""
+
 
 class Phone:
     def __init__(self, page: Page, screenshot_dir: Path | None) -> None:
@@ -39,7 +42,7 @@ class Phone:
         rollback_buttons = self.page.get_by_role("button", name="Roll back")
         finished_changes = rollback_buttons.count()
         click_and_confirm(self.page, self.page.locator("body"), "Approve")
-        expect(rollback_buttons).to_have_count(finished_changes + 1, timeout=TIMEOUT_MS)
+        expect(rollback_buttons).to_have_count(finished_changes + 1, timeout=STABILITY_WAIT_MS + TIMEOUT_MS)
         assert is_applied()  # not earlier: while nginx restarts, there is no process to read its namespace through
 
     def screenshot(self, name: str) -> None:

@@ -90,11 +90,10 @@ main() {
     read_own_identity
     printf '%s\n' "$OWN_IDENTITY" >"$ENTRY/deadman" && printf '%s\n' "$OWN_IDENTITY"
     exec >/dev/null
-    sleep "$WITHIN"
   fi
-  if is_applying; then
+  if [ "${1:-}" != again ] || is_applying; then
+    # A change cannot be confirmed before its steps end, so the confirmation timeout starts then.
     while is_applying; do sleep 1; done
-    # The change could not be confirmed until now, so the confirmation timeout starts again.
     sleep "$WITHIN"
   fi
   until lock 60; do :; done

@@ -352,6 +352,15 @@ def test_confirmation_timer_starts_after_the_last_step(host: FileHost) -> None:
     assert host.current_value == "new"
 
 
+def test_steps_that_end_just_before_the_timeout_do_not_shorten_it(host: FileHost) -> None:
+    change = host.change(host.plan(steps=(host.write("new"), ("sleep", "2"))), confirm_within=3)
+    assert isinstance(host.apply(change), Applied)
+    state_file = host.entry(change) / "state"
+    applied_at = state_file.stat().st_mtime
+    wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
+    assert state_file.stat().st_mtime - applied_at > 2.5
+
+
 def test_confirmation_fails_if_the_value_has_drifted(host: FileHost) -> None:
     change = host.change(confirm_within=3)
     assert isinstance(host.apply(change), Applied)

@@ -74,9 +74,9 @@ class Host:
     def expire(self, change: Change) -> None:
         """End the sleep of a change's automatic rollback."""
         pid = (self.entry(change) / "deadman").read_text().split()[0]
-        children = ("cat", f"/proc/{pid}/task/{pid}/children")
-        wait_until(lambda: self.run(*children), "the timer")
-        self.run("sh", "-c", f"kill -KILL {self.run(*children)}")
+        # Until the steps have ended, the rollback sleeps for a second at a time.
+        kill_timer = f"pkill -KILL -P {pid} -f 'sleep {change.confirm_within}$' && echo killed || :"
+        wait_until(lambda: self.run("sh", "-c", kill_timer), "the timer")
 
 
 @contextmanager
