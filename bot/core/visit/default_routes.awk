@@ -1,7 +1,12 @@
 # Finds the default routes in /proc/net/route and ipv6_route.
 
 # Returns whether the words of a row of /proc/net/route or ipv6_route are those of a default route.
-function is_default_route(word) { return word[2] == "00" ? word[1] ~ /^0+$/ : word[2] word[8] == "0000000000000000" }
+function is_default_route(word,   destination6, prefix_length6, destination4, mask4) {
+  destination6 = word[1]
+  prefix_length6 = destination4 = word[2]
+  mask4 = word[8]
+  return prefix_length6 == "00" ? destination6 ~ /^0+$/ : destination4 mask4 == "0000000000000000"
+}
 
 # Fills two arrays with the default routes in one of those files that lead somewhere, and returns their number.
 function default_routes(path, interfaces, gateways,   line, word, is_ipv6, interface, count) {

@@ -159,24 +159,24 @@ function is_idle(i,   path, state, ipv6_count) {
 }
 
 # Fills PROC, NAME and AFTER from the stat files, and returns the number of processes.
-function processes(   path, part, line) {
+function processes(   path, part, pid, line) {
   if (PROCS) return PROCS
   for (path in ROWS) {
     if (path ~ /^\/proc\/[0-9]+\/stat$/) {
       split(path, part, "/")
       line = ROW[path, 1]
-      PROC[++PROCS] = part[3]
+      PROC[++PROCS] = pid = part[3]
       # So short a line ends at a line break in the name. The rest may look like a line that some probe skips.
       if (length(line) < 40) {
         line = substr(file_text(path), 2)
         gsub(/\n/, " ", line)
       }
       if (match(line, /^.*\)/)) {
-        AFTER[part[3]] = substr(line, RLENGTH + 2)
+        AFTER[pid] = substr(line, RLENGTH + 2)
         line = substr(line, 1, RLENGTH - 1)
       }
       sub(/^[0-9]+ \(/, "", line)
-      NAME[part[3]] = line
+      NAME[pid] = line
     }
   }
   return PROCS + 0

@@ -12,13 +12,14 @@ function is_listen_state(table_state) {
 # Fills `listeners` with the rows of a table's listeners, and returns their number, or -1 if it cannot be read.
 # It stops after `most` + 1. Listeners come first, so the kernel need not walk the connections. Before Linux 4.4,
 # half-open connections are listed among them.
-function read_tcp_listeners(path, most, listeners,   line, word, rows, count) {
+function read_tcp_listeners(path, most, listeners,   line, word, state, rows, count) {
   split("", listeners)
   while (count <= most && (getline line <path) > 0) {
     if (!rows++) continue
     split(line, word)
-    if (is_listen_state(word[4])) listeners[++count] = line
-    else if (word[4] != "03" || rows > 10000) break
+    state = word[4]
+    if (is_listen_state(state)) listeners[++count] = line
+    else if (state != "03" || rows > 10000) break
   }
   close(path)
   return rows ? count + 0 : -1

@@ -19,13 +19,18 @@
 $1 == "in" || $1 == "unread" || $1 == "unix" { print }
 # The columns are type, waiting, backlog, name, inode, "*" and 0. A name may contain spaces.
 $1 ~ /^u_(str|seq)$/ && NF >= 7 {
-  inode = $(NF - 2)
+  waiting = $2
+  backlog = $3
   name = $4
+  inode = $(NF - 2)
   for (i = 5; i < NF - 2; i++) name = name "?" $i
-  print "listens-unix", $2, $3, name, inode, (inode in owner ? owner[inode] : 0)
+  print "listens-unix", waiting, backlog, name, inode, (inode in owner ? owner[inode] : 0)
 }
 $1 ~ /^[0-9]+$/ {
+  waiting = $1
+  backlog = $2
+  address = $3
   # The first match is the real one, because the cgroup follows it.
   inode = match($0, / ino:[0-9]+/) ? substr($0, RSTART + 5, RLENGTH - 5) : 0
-  print "listens", $1, $2, $3, inode, (inode in owner ? owner[inode] : 0)
+  print "listens", waiting, backlog, address, inode, (inode in owner ? owner[inode] : 0)
 }

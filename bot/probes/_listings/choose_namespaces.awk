@@ -2,10 +2,14 @@
 
 NF == 2 && $1 == "self" { own = $2 }
 NF == 2 && $1 != "self" && $2 != "-" && (!($2 in lowest_pid) || $1 + 0 < lowest_pid[$2]) { lowest_pid[$2] = $1 + 0 }
-$4 ~ /^net:\[[0-9]+\]$/ {
-  id = substr($4, 6, length($4) - 6)
+{
+  mount_root = $4
+  mount_point = $5
+}
+mount_root ~ /^net:\[[0-9]+\]$/ {
+  id = substr(mount_root, 6, length(mount_root) - 6)
   # Only root can write these directories. Elsewhere, a user may be able to replace a part of the path.
-  if ($5 ~ /^(\/var)?\/run\/(docker\/)?netns\/[A-Za-z0-9_.:@+-]+$/) file[id] = $5
+  if (mount_point ~ /^(\/var)?\/run\/(docker\/)?netns\/[A-Za-z0-9_.:@+-]+$/) file[id] = mount_point
   else if (!(id in file)) file[id] = "-"
 }
 END {

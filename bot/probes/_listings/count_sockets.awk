@@ -1,8 +1,8 @@
 # Reads the output of list_all_descriptors, a line "tables" and the output of read_sockets.awk, and counts by process.
 
 # Prints the pids of the visit's shell and its ancestors.
-function print_ancestors(   pid, file, line, stat, field) {
-  for (pid = ENVIRON["VISIT"] + 0; pid > 1; pid = field[2] + 0) {
+function print_ancestors(   pid, file, line, stat, field, parent) {
+  for (pid = ENVIRON["VISIT"] + 0; pid > 1; pid = parent) {
     print "ancestor", pid
     file = "/proc/" pid "/stat"
     stat = ""
@@ -10,6 +10,7 @@ function print_ancestors(   pid, file, line, stat, field) {
     close(file)
     sub(/.*\) /, "", stat)
     split(stat, field)
+    parent = field[2] + 0
   }
 }
 
@@ -38,12 +39,14 @@ function print_top_peers(   round, best, best_count, directory) {
 
 # Loads the peer and the name of each connected Unix socket of a namespace. /proc does not have the peers.
 # A line break in a name could imitate a row, so such sockets are left out.
-function read_unix_pairs(file,   command) {
+function read_unix_pairs(file,   command, name, own_inode) {
   command = (file == "self" ? "" : "nsenter --net=" file " ") "ss -xn not src '*\n*' 2>/dev/null"
   while ((command | getline) > 0) {
     if ($1 !~ /^u_/ || NF < 8) continue
-    unix_peer[$(NF - 2)] = $NF
-    if ($5 != "*") unix_name[$(NF - 2)] = $5
+    name = $5
+    own_inode = $(NF - 2)
+    unix_peer[own_inode] = $NF
+    if (name != "*") unix_name[own_inode] = name
   }
   close(command)
 }
@@ -129,16 +132,22 @@ END {
   }
   for (key in alike) {
     split(key, part, SUBSEP)
-    count_sockets(part[1], part[2], alike[key])
+    directory = part[1]
+    text = part[2]
+    count_sockets(directory, text, alike[key])
   }
   count_unix_peers()
   for (key in by_holders) {
     split(key, part, SUBSEP)
-    for (i = split(part[1], directories, " "); i; i--) by_peer[directories[i], part[2]] += by_holders[key]
+    holder_list = part[1]
+    peer_name = part[2]
+    for (i = split(holder_list, directories, " "); i; i--) by_peer[directories[i], peer_name] += by_holders[key]
   }
   for (key in by_type) {
     split(key, part, SUBSEP)
-    if (part[1] in sockets) print "type", substr(part[1], 7) + 0, by_type[key], part[2]
+    directory = part[1]
+    type_name = part[2]
+    if (directory in sockets) print "type", substr(directory, 7) + 0, by_type[key], type_name
   }
   print_top_peers()
   for (directory in sockets) {

@@ -22,7 +22,7 @@ function describe_peer(is_tcp,   local_end, peer_end, port) {
 }
 
 # Prints one table, unless it is known to be empty: the kernel would still walk the hash table of the whole machine.
-function print_table(name, inode_column,   file, is_tcp, has_peers, type) {
+function print_table(name, inode_column,   file, is_tcp, has_peers, type, state) {
   if (name in in_use && in_use[name] == 0) return
   file = "/proc/net/" name
   type = name
@@ -31,7 +31,8 @@ function print_table(name, inode_column,   file, is_tcp, has_peers, type) {
   has_peers = is_tcp || type == "udp"
   while ((getline <file) > 0) {
     if ($inode_column !~ /^[1-9][0-9]*$/) continue
-    if (has_peers) print $inode_column, (is_tcp ? $4 : "-") "," type "," describe_peer(is_tcp)
+    state = is_tcp ? $4 : "-"
+    if (has_peers) print $inode_column, state "," type "," describe_peer(is_tcp)
     else print $inode_column, "-," type
   }
 }

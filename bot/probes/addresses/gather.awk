@@ -4,15 +4,16 @@
 # skipped, once one address has shown that the host has IPv6.
 
 # Prints the failed rows of if_inet6, and requests "GATEWAY INTERFACE" for the default gateway.
-function addresses(   i, path, line, word, has_ipv6, count, uplinks, gateways) {
+function addresses(   i, path, line, word, flags, has_ipv6, count, uplinks, gateways) {
   spaces()
   for (i = 1; i <= SPACES; i++) {
     if (!has_ipv6 || counter6(net(i, "snmp6"), "Icmp6InMsgs")) {
       path = net(i, "if_inet6")
       while ((getline line <path) > 0) {
         if (!has_ipv6++) say(path ":")
-        # The fifth column has the flags, and 0x08 is IFA_F_DADFAILED.
-        if (split(line, word) && word[5] ~ /^[0-9a-f]?[89a-f]$/) say(path ":" line)
+        split(line, word)
+        flags = word[5] # 0x08 is IFA_F_DADFAILED
+        if (flags ~ /^[0-9a-f]?[89a-f]$/) say(path ":" line)
       }
       close(path)
     }

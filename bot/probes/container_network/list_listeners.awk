@@ -3,11 +3,12 @@
 # That line is missing if the process has exited, or if there are more than `most` listeners.
 
 # Prints the listeners in a TCP table, and returns their number, or -1 if it cannot be read.
-function print_listeners(pid, file,   found, listeners, row, word) {
+function print_listeners(pid, file,   found, listeners, row, word, local_end) {
   found = read_tcp_listeners(file, most, listeners)
   for (row = 1; row <= found && row <= most; row++) {
     split(listeners[row], word)
-    print "listener " pid " " word[2]
+    local_end = word[2]
+    print "listener " pid " " local_end
   }
   return found
 }

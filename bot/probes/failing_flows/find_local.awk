@@ -9,6 +9,7 @@ BEGIN {
 /\|--/ { last = $NF }
 hex != "" && $1 == hex || /\/32 host LOCAL/ && last == wanted {
   split(FILENAME, part, "/")
-  print part[3]
+  pid = part[3]
+  print pid
   exit
 }

@@ -5,14 +5,16 @@
 
 $0 == "unlisted" || $0 == "sampled" { print }
 NF > 1 && !/^ipv[46] / { print "conntrack: unrecognized output" >"/dev/stderr" }
-/\[UNREPLIED\]/ && !/ zone=[1-9]/ && ($3 == "tcp" && $6 == "SYN_SENT" || $3 == "udp" && / dport=53 /) {
+/\[UNREPLIED\]/ && !/ zone=[1-9]/ {
+  protocol = $3
+  seconds_left = $5
+  state = $6
+  if (!(protocol == "tcp" && state == "SYN_SENT" || protocol == "udp" && / dport=53 /)) next
   item_count = 0
   for (i = 6; i <= NF; i++) {
     if ($i ~ /^(src|dst|sport|dport)=/) tuple[++item_count] = substr($i, index($i, "=") + 1)
   }
   # Items 1 to 4 are the original src, dst, sport and dport, and 5 to 8 are those of the reply.
-  protocol = $3
-  seconds_left = $5
   client = tuple[1]
   server = tuple[2]
   server_port = tuple[4]

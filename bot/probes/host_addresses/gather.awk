@@ -4,7 +4,7 @@
 # beginning is read.
 
 # Prints "PATH:ADDRESS" lines, then "INTERFACE MAC" lines.
-function host_addresses(   i, k, path, word, line, last_address, rows, seen, name) {
+function host_addresses(   i, k, path, word, line, last_address, rows, seen, name, address, scope, interface) {
   spaces()
   for (i = 1; i <= SPACES; i++) {
     path = net(i, "fib_trie")
@@ -23,14 +23,17 @@ function host_addresses(   i, k, path, word, line, last_address, rows, seen, nam
     path = net(i, "if_inet6")
     for (k = 1; k <= ROWS[path]; k++) {
       split(ROW[path, k], word)
-      if (word[4] == "00") say(path ":" word[1])
+      address = word[1]
+      scope = word[4] # 00 is global
+      if (scope == "00") say(path ":" address)
     }
   }
   say("")
   for (name in ROWS) {
     if (name ~ /^\/sys\/class\/net\/[^\/]*\/address$/) {
       split(name, word, "/")
-      say(word[5] " " ROW[name, 1])
+      interface = word[5]
+      say(interface " " ROW[name, 1])
     }
   }
 }

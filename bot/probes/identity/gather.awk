@@ -1,14 +1,15 @@
 # Prints the host's name, kernel, distribution, boot id, page size and missing tools.
 
 # Prints KEY=VALUE lines, and requests "page" and "machine" if they are missing.
-function identity(   k, path, word, size, page) {
+function identity(   k, path, word, effective_uid, size, size_in_pages, page) {
   say("hostname=" ROW["/proc/sys/kernel/hostname", 1])
   say("kernel=" ROW["/proc/sys/kernel/osrelease", 1])
   say("boot_id=" ROW["/proc/sys/kernel/random/boot_id", 1])
   path = "/proc/self/status"
   for (k = 1; k <= ROWS[path]; k++) {
     if (split(ROW[path, k], word) && word[1] ~ /^(Uid|VmSize):$/) {
-      if (word[1] == "Uid:") say("uid=" word[3])
+      effective_uid = word[3]
+      if (word[1] == "Uid:") say("uid=" effective_uid)
       else size = word[2] * 1024
     }
   }
@@ -22,8 +23,10 @@ function identity(   k, path, word, size, page) {
   }
   for (k = 1; k <= ROWS["missing-tool"]; k++) say("missing=" ROW["missing-tool", k])
   # the same size in bytes and in pages; it may grow between the two reads
-  if (split(ROW["/proc/self/statm", 1], word) && size > 0 && word[1] > 0) {
-    for (page = 4096; page * 1.5 < size / word[1]; ) page *= 2
+  split(ROW["/proc/self/statm", 1], word)
+  size_in_pages = word[1] + 0
+  if (size > 0 && size_in_pages > 0) {
+    for (page = 4096; page * 1.5 < size / size_in_pages; ) page *= 2
   }
   if (page) say("page_size=" page)
   else ask("page")

@@ -54,13 +54,15 @@ function add_endpoint(key, endpoint) {
 }
 
 # Adds the endpoints in `dnat to ADDRESS:PORT`, or in a map of `ADDRESS . PORT`.
-function add_inline_endpoints(key, rule,   word) {
+function add_inline_endpoints(key, rule,   word, address, port) {
   if (match(rule, / to ([0-9.]+|\[[0-9a-f:]+\]):[0-9]+( |$)/) && split(substr(rule, RSTART, RLENGTH), word)) {
     add_endpoint(key, word[2])
   }
   for (; match(rule, / : [0-9a-f]*[.:][0-9a-f.:]+ \. [0-9]+[ ,]/); rule = substr(rule, RSTART + RLENGTH)) {
     split(substr(rule, RSTART, RLENGTH - 1), word)
-    add_endpoint(key, format_endpoint(word[2], word[4]))
+    address = word[2]
+    port = word[4]
+    add_endpoint(key, format_endpoint(address, port))
   }
 }
 
@@ -102,7 +104,7 @@ function read_sockets(path,   line, word, rows, local_end, peer_end, state) {
 }
 
 # Prints the addresses in a /proc/PID/net/ directory, and stores them in LOCAL.
-function read_addresses(net,   line, last, word) {
+function read_addresses(net,   line, last, word, scope) {
   while ((getline line <(net "fib_trie")) > 0) {
     if (split(line, word) && word[1] == "|--") {
       last = word[2]
@@ -112,7 +114,9 @@ function read_addresses(net,   line, last, word) {
     }
   }
   while ((getline line <(net "if_inet6")) > 0) {
-    if (split(line, word) && word[4] == "00") {
+    split(line, word)
+    scope = word[4] # 00 is global
+    if (scope == "00") {
       last = word[1]
       gsub(/..../, ":&", last)
       LOCAL["[" substr(last, 2) "]"] = NAMESPACE
@@ -200,7 +204,9 @@ block ~ /^(service|no-endpoint)-(ips|services|nodeports)$/ && / : / && $1 !~ /^(
   } else if (split(key = service_port_of(word_after("(goto|jump)")), word, "/") < 3) {
     unread++
   } else {
-    add_frontend(family "," key, word[1] "/" word[2], frontend)
+    service_namespace = word[1]
+    service_name = word[2]
+    add_frontend(family "," key, service_namespace "/" service_name, frontend)
   }
 }
 /^\tchain endpoint-[-A-Za-z0-9\/]+__[0-9a-f.]+\/[0-9]+ / {
@@ -236,7 +242,9 @@ END {
     }
   }
   for (line in PEERS) {
-    if (split(line, word, /[ :]/) && word[4] in PORTS) print line
+    split(line, word, /[ :]/)
+    peer_port = word[4]
+    if (peer_port in PORTS) print line
   }
   if (empty_count > most || local_count > most) print "cut"
   if (unread) print "unread", unread

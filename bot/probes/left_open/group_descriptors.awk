@@ -46,11 +46,12 @@ function classify(target, pid,   inode, address) {
 
 # Prints a "table" row for each process, and a "descriptors" row for each of its largest groups.
 function report_descriptors(before, after, seconds,   key, part, pid, group, inode, count, used, first_count,
-    client_count, k, largest) {
+    client_count, k, largest, other_pid) {
   for (key in after) {
     split(key, part, SUBSEP)
-    copies[part[1], after[key]]++
-    copies[part[1], directory_of(after[key])]++
+    pid = part[1]
+    copies[pid, after[key]]++
+    copies[pid, directory_of(after[key])]++
   }
   for (key in before) {
     split(key, part, SUBSEP)
@@ -63,9 +64,10 @@ function report_descriptors(before, after, seconds,   key, part, pid, group, ino
   }
   for (key in after) {
     split(key, part, SUBSEP)
-    group = classify(after[key], part[1])
-    count[part[1] " " group]++
-    client_count[part[1]] += group ~ /^[a-z]*-accepted/
+    pid = part[1]
+    group = classify(after[key], pid)
+    count[pid " " group]++
+    client_count[pid] += group ~ /^[a-z]*-accepted/
   }
   for (pid in first_count) {
     if (!open_count[pid]) continue
@@ -80,7 +82,8 @@ function report_descriptors(before, after, seconds,   key, part, pid, group, ino
       if (largest == "") break
       printf "descriptors %d %d %s\n", count[largest], used[largest], largest
       split(largest, part)
-      if (part[3]) named[part[3]] = 1
+      other_pid = part[3]
+      if (other_pid) named[other_pid] = 1
       delete count[largest]
     }
   }

@@ -4,7 +4,8 @@
 # the master from `INTERFACE` in the master's uevent file.
 
 # Prints "PATH:LINE" for the interfaces. Requests the NICs for ethtool, and "/rules" to check MSS clamping.
-function links(   directory, path, k, part_count, part, name, entry_name, drivers, masters, requested, file) {
+function links(   directory, path, k, part_count, part, name, entry_name, subentry_name, drivers, masters, requested,
+    sibling_name, file) {
   directory = "/sys/class/net/"
   for (k = 1; k <= ROWS["/proc/net/dev"]; k++) say("/proc/net/dev:" ROW["/proc/net/dev", k])
   for (path in ROWS) {
@@ -12,13 +13,15 @@ function links(   directory, path, k, part_count, part, name, entry_name, driver
       part_count = split(path, part, "/")
       name = part[5]
       entry_name = part[6]
+      subentry_name = part[7]
       if (entry_name == "master") {
         masters[name] = path
-      } else if (part[7] == "uevent") {
+      } else if (subentry_name == "uevent") {
         drivers[name] = path
       } else if (entry_name == "device") {
         # the path is NAME/device/net/NAME/FILE
-        if (part[8] != name) continue
+        sibling_name = part[8]
+        if (sibling_name != name) continue
         file = part[9]
         if (file ~ /^upper_/) {
           for (k = 1; k <= ROWS[path]; k++) {
@@ -47,7 +50,7 @@ function links(   directory, path, k, part_count, part, name, entry_name, driver
 }
 
 # Returns whether the uplink's MTU is below that of a virtual link.
-function links_has_small_uplink(directory, drivers,   uplinks, gateways, path, part, uplink_mtu) {
+function links_has_small_uplink(directory, drivers,   uplinks, gateways, path, part, name, uplink_mtu) {
   if (default_routes("/proc/net/route", uplinks, gateways) || default_routes("/proc/net/ipv6_route", uplinks, gateways)) {
     uplink_mtu = ROW[directory uplinks[1] "/mtu", 1] + 0
   }
@@ -55,7 +58,8 @@ function links_has_small_uplink(directory, drivers,   uplinks, gateways, path, p
     for (path in ROWS) {
       if (path ~ /^\/sys\/class\/net\/[^\/]+\/mtu$/ && ROW[path, 1] + 0 > uplink_mtu) {
         split(path, part, "/")
-        if (!(part[5] in drivers) && part[5] != "lo") return 1
+        name = part[5]
+        if (!(name in drivers) && name != "lo") return 1
       }
     }
   }

@@ -4,12 +4,14 @@
 # others are only read if they ever sent an ICMP unreachable message.
 
 # Requests "NAMESPACE PID IPV4_ADDRESSES CHECK_IPV6", with "-" for a family without suspects.
-function next_hops(   i, k, word, has_baseline, before, pending, ipv4, ipv6, records) {
+function next_hops(   i, k, word, netns_id, address, has_baseline, before, pending, ipv4, ipv6, records) {
   spaces()
   index_records("unreached", before)
   for (k = read_records("unresolved", records); k; k--) {
     split(records[k], word)
-    has_baseline = before[word[1], word[2]] = pending[word[1]] = 1
+    netns_id = word[1]
+    address = word[2]
+    has_baseline = before[netns_id, address] = pending[netns_id] = 1
   }
   if (SAMPLE == 1) carry("unresolved")
   for (i = 1; i <= SPACES; i++) {

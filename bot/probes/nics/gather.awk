@@ -5,8 +5,9 @@ function nics(   k, line, path, part, name, driver_of, lost, softnet_events, wor
     drops, fifo_errors, squeezes) {
   for (path in ROWS) {
     if (path ~ /^\/sys\/class\/net\/[^\/]+\/device\/uevent$/ && split(path, part, "/")) {
+      name = part[5]
       for (k = 1; k <= ROWS[path]; k++) {
-        if (ROW[path, k] ~ /^DRIVER=/) driver_of[part[5]] = substr(ROW[path, k], 8)
+        if (ROW[path, k] ~ /^DRIVER=/) driver_of[name] = substr(ROW[path, k], 8)
       }
     }
   }

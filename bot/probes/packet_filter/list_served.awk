@@ -1,16 +1,17 @@
 # Prints the IPv4 and IPv6 addresses and the TCP listeners of the namespaces in `guests`, a list of ids and pids.
 
 # Prints "serves PID ADDRESS:PORT" for the listeners in a TCP table.
-function print_listeners(pid, file,   count, listeners, row, word) {
+function print_listeners(pid, file,   count, listeners, row, word, local_end) {
   count = read_tcp_listeners(file, 50, listeners)
   for (row = 1; row <= count; row++) {
     split(listeners[row], word)
-    print "serves", pid, word[2]
+    local_end = word[2]
+    print "serves", pid, local_end
   }
 }
 
 # Prints "holds PID ADDRESS" for a namespace's addresses.
-function print_addresses(pid, net,   line, word, last_address, rows, seen) {
+function print_addresses(pid, net,   line, word, last_address, rows, seen, address, scope) {
   while ((getline line <(net "fib_trie")) > 0 && rows++ < 200) {
     if (split(line, word) == 2 && word[1] == "|--") {
       last_address = word[2]
@@ -20,7 +21,10 @@ function print_addresses(pid, net,   line, word, last_address, rows, seen) {
   }
   close(net "fib_trie")
   for (rows = 0; rows < 10 && (getline line <(net "if_inet6")) > 0; rows++) {
-    if (split(line, word) && word[4] == "00") print "holds", pid, word[1]
+    split(line, word)
+    address = word[1]
+    scope = word[4] # 00 is global
+    if (scope == "00") print "holds", pid, address
   }
   close(net "if_inet6")
 }

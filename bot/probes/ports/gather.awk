@@ -1,7 +1,7 @@
 # Selects the namespaces with enough sockets to exhaust their ephemeral ports.
 
 # Prints the host's range, and requests "look RANGE" for the host or "enter PID SOCKETS" for another namespace.
-function ports(   i, socket_count, directory, range, word) {
+function ports(   i, socket_count, directory, range, word, port_count) {
   spaces()
   directory = "/proc/sys/net/ipv4/"
   for (i = 1; i <= SPACES; i++) {
@@ -15,7 +15,8 @@ function ports(   i, socket_count, directory, range, word) {
       ROW[directory "tcp_tw_reuse", 1], ROW[directory "tcp_timestamps", 1], socket_count)
     if (range == "") continue
     split(range, word)
+    port_count = word[4]
     say("range " range)
-    if (socket_count * 2 >= word[4]) ask("look " range)
+    if (socket_count * 2 >= port_count) ask("look " range)
   }
 }

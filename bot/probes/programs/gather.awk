@@ -5,11 +5,13 @@
 
 # Prints a "run" line for each group, and requests the links to read.
 function programs(   k, process_count, pid, word, path, user, key, group_count, group_keys, count, first_start,
-    last_start, lowest_limit, oldest, printed, start_time, state, flags, file_limit) {
+    last_start, lowest_limit, oldest, printed, start_time, state, flags, file_limit, user_id) {
   path = "/proc/owner"
   for (k = 1; k <= ROWS[path]; k++) {
     split(ROW[path, k], word)
-    user[substr(word[2], 7)] = word[1]
+    user_id = word[1]
+    pid = substr(word[2], 7)
+    user[pid] = user_id
   }
   process_count = processes()
   for (k = 1; k <= process_count; k++) {
@@ -51,15 +53,17 @@ function programs(   k, process_count, pid, word, path, user, key, group_count, 
 }
 
 # Prints "user UID NAME" for the users of the groups.
-function programs_users(group_keys, group_count,   k, line, word, uid, user_id) {
+function programs_users(group_keys, group_count,   k, line, word, uid, user_id, user_name) {
   for (k = 1; k <= group_count; k++) {
     split(group_keys[k], word, "\t")
-    uid[word[1]] = 1
+    user_id = word[1]
+    uid[user_id] = 1
   }
   while ((getline line <"/etc/passwd") > 0) {
     if (split(line, word, ":") < 4) continue
+    user_name = word[1]
     user_id = word[3]
-    if (user_id in uid) say("user " user_id " " word[1])
+    if (user_id in uid) say("user " user_id " " user_name)
     delete uid[user_id]
   }
   close("/etc/passwd")

@@ -27,23 +27,25 @@ function scan_all_tables(   command, tables) {
 }
 
 # Calls add_link for the descriptors in the directories.
-function read_links(tables,   command, rows, table, pid) {
+function read_links(tables,   command, rows, table, pid, descriptor, target) {
   # GNU find is cheaper than ls. It prints line breaks in a file name, so the name is cut too short to imitate a row.
   if (with_ls) command = ENVIRON["LIST_DESCRIPTORS"] "list_descriptors" tables
   else command = "exec find" tables " -printf '%h %f %.24l\\n' 2>/dev/null"
   table = "none" # an unset variable would equal a forged row that begins with 0
   while ((command | getline) > 0) {
     rows++
+    descriptor = $2
+    target = $3
     if ($1 != table) {
-      if (!is_socket($3) || !with_ls && $1 !~ /^\/proc\/[0-9]+\/fd$/) {
-        count_tun($3)
+      if (!is_socket(target) || !with_ls && $1 !~ /^\/proc\/[0-9]+\/fd$/) {
+        count_tun(target)
         continue
       }
       table = $1
       pid = substr(table, with_ls ? 1 : 7) + 0
       first_socket[pid] = total + 1
     }
-    add_link(pid, $2, $3)
+    add_link(pid, descriptor, target)
   }
   close(command)
   if (!rows && !with_ls) {
@@ -148,7 +150,8 @@ function read_tcp(id, listeners_only,   pid, command) {
 
 # Loads the output of an ss command into `state`, and returns the number of sockets. ss omits the state if `only` one is
 # listed.
-function list_tcp(command, only,   inode, socket_state, rows, address, closing, lines, has_header) {
+function list_tcp(command, only,   inode, socket_state, rows, address, closing, lines, has_header, receive_queue,
+    local_end) {
   while ((command | getline) > 0) {
     lines++
     if (!has_header) has_header = /Recv-Q/ # TCP-MD5 keys can precede it
@@ -165,13 +168,15 @@ function list_tcp(command, only,   inode, socket_state, rows, address, closing, 
     } else if (socket_state != "CLOSE-WAIT") {
       state[inode] = state_name(socket_state)
     } else {
-      if ($4 != address) {
-        address = $4
+      receive_queue = $2
+      local_end = $4
+      if (local_end != address) {
+        address = local_end
         closing = "close_wait " port_of(address)
       }
       state[inode] = closing
       peer[inode] = $5
-      has_unread_data[inode] = $2 > 1 # the FIN counts as one byte
+      has_unread_data[inode] = receive_queue > 1 # the FIN counts as one byte
     }
   }
   close(command)
@@ -186,10 +191,11 @@ function port_of(address,   part_count, part) {
 }
 
 # Returns the age of a CLOSE_WAIT socket in milliseconds, or 0 if it is unknown.
-function read_age(pid, inode,   word, command, max_age) {
+function read_age(pid, inode,   word, port, command, max_age) {
   if (inode in age || !(netns[pid] in crowded)) return age[inode] + 0
   split(state[inode], word)
-  command = crowded[netns[pid]] " -tni state close-wait sport = :" word[2] " dport = :" port_of(peer[inode])
+  port = word[2]
+  command = crowded[netns[pid]] " -tni state close-wait sport = :" port " dport = :" port_of(peer[inode])
   while ((command | getline) > 0) {
     if (value_of(" lastack:") + 0 > max_age + 0) max_age = value_of(" lastack:")
   }
@@ -215,7 +221,7 @@ function state_name(word,   name) {
 }
 
 # Loads a socket table of /proc/PID/net into `state`.
-function read_table(pid, name,   path, family, inode_column) {
+function read_table(pid, name,   path, family, inode_column, state_code) {
   path = "/proc/" pid "/net/" name
   family = name
   sub(/(lite)?6?$/, "", family)
@@ -223,10 +229,11 @@ function read_table(pid, name,   path, family, inode_column) {
   else if (name == "packet") inode_column = 9
   else inode_column = 10
   while ((getline <path) > 0) {
+    state_code = $4
     # the path of a unix socket can imitate a row, so only TCP may replace a state
-    if (family == "tcp") state[$inode_column] = names[$4]
+    if (family == "tcp") state[$inode_column] = names[state_code]
     else if (state[$inode_column] == "") state[$inode_column] = family
-    if (family == "tcp" && is_listen_state($4)) listener[$inode_column] = "listen"
+    if (family == "tcp" && is_listen_state(state_code)) listener[$inode_column] = "listen"
   }
   close(path)
 }
@@ -254,7 +261,7 @@ function count_all(all_namespaces,   pid) {
 
 # Stores a process's counts by state in `counts`, and its finished sockets in `dead`.
 function count_process(pid, complete,   i, inode, name, tally, count, word, top_count, lowest, kept, ages, oldest,
-    oldest_age, unread) {
+    oldest_age, unread, state_word, port) {
   for (i = first_socket[pid]; i <= last_socket[pid]; i++) {
     inode = inodes[i]
     name = state[inode]
@@ -275,12 +282,14 @@ function count_process(pid, complete,   i, inode, name, tally, count, word, top_
   counts[pid] = ""
   for (name in tally) {
     split(name, word)
-    if (name != "") count[word[1]] += tally[name]
+    state_word = word[1]
+    port = word[2]
+    if (name != "") count[state_word] += tally[name]
     else if (complete) count["detached"] += tally[name]
     else count["unread"] += tally[name]
-    if (word[2] != "" && tally[name] > top_count) {
+    if (port != "" && tally[name] > top_count) {
       top_count = tally[name]
-      counts[pid] = " close_wait_port=" word[2]
+      counts[pid] = " close_wait_port=" port
       if (unread[name]) counts[pid] = counts[pid] " close_wait_unread=" unread[name]
     }
   }
@@ -375,20 +384,24 @@ function carry_dead_sockets(   key, groups, socket_count, i, socket, line) {
 }
 
 # Loads the records of `listen_queues` and `sockstat`.
-function load_records(   i, records, field) {
+function load_records(   i, records, field, inode, netns_id, socket_count) {
   has_listeners = has_record("looked") # whether `listen_queues` has read the listeners
   for (i = read_records("only-listeners", records); i; i--) delete has_tcp[records[i]]
   for (i = read_records("listens", records); i; i--) {
     split(records[i], field)
-    listener[field[2]] = state[field[2]] = "listen"
+    inode = field[2]
+    listener[inode] = state[inode] = "listen"
   }
   for (i = read_records("queued", records); i; i--) {
     split(records[i], field)
-    queued[field[2]] = 1
+    inode = field[2]
+    queued[inode] = 1
   }
   for (i = read_records("unlisted", records); i; i--) {
     split(records[i], field)
-    unlisted_in[field[1]] = field[2]
+    netns_id = field[1]
+    socket_count = field[2]
+    unlisted_in[netns_id] = socket_count
   }
 }
 $1 == "now" { first_tables = substr($0, 4) }

@@ -3,14 +3,14 @@
 # Kernels before 6.2 do not report the sizes, so every table is read. `spare` is the number of TCP sockets in no list.
 
 # Requests the tables to read "now" and "later", and passes on each namespace's socket counts.
-function socket_fds(   i, k, pid_count, pid, size, has_sizes, path, first_tables, deferred_tables, unread, word, inuse,
+function socket_fds(   i, k, pid_count, pid, size, has_sizes, path, first_tables, deferred_tables, unread, inuse,
     alloc, closed, example_pids, leaders, count, closed_count, space_at, leader_count, tcp_count, open_count) {
   processes()
-  # processes that this user may not inspect; kernel threads (PF_KTHREAD) have no descriptors
+  # processes that this user may not inspect; kernel threads have no descriptors
   pid_count = split(ENVIRON["NETNS_CLOSED"], closed)
   for (i = 1; i <= pid_count; i++) {
     pid = closed[i]
-    if (pid in AFTER && split(AFTER[pid], word) && !(int(word[7] / 2097152) % 2)) {
+    if (pid in AFTER && !socket_fds_is_kernel_thread(pid)) {
       if (++closed_count <= 3) example_pids = example_pids " " pid
     }
   }
@@ -26,7 +26,7 @@ function socket_fds(   i, k, pid_count, pid, size, has_sizes, path, first_tables
     if (size[pid] > SOCKET_FDS_HUGE) ask("huge /proc/" pid "/fd " size[pid])
     if (!has_sizes || size[pid] > SOCKET_FDS_LARGE) {
       first_tables = first_tables " /proc/" pid "/fd"
-    } else if (size[pid] && split(substr(AFTER[pid], 1, 40), word) && word[4] == pid) {
+    } else if (size[pid] && socket_fds_is_session_leader(pid)) {
       leaders[size[pid]] = leaders[size[pid]] " /proc/" pid "/fd"
       count[size[pid]]++
     } else {
@@ -59,4 +59,18 @@ function socket_fds(   i, k, pid_count, pid, size, has_sizes, path, first_tables
   }
   alloc = sockets_of(OWN ? OWN : 1, "TCP", "alloc")
   ask("spare " (alloc > inuse ? alloc - inuse : 0))
+}
+
+# Returns whether a process has the flag PF_KTHREAD.
+function socket_fds_is_kernel_thread(pid,   word, flags) {
+  split(AFTER[pid], word)
+  flags = word[7]
+  return int(flags / 2097152) % 2
+}
+
+# Returns whether a process leads its session.
+function socket_fds_is_session_leader(pid,   word, session) {
+  split(substr(AFTER[pid], 1, 40), word)
+  session = word[4]
+  return session == pid
 }

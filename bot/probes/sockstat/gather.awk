@@ -51,10 +51,12 @@ function sockstat_is_accounted(i,   unix, line) {
 }
 
 # Returns the number of sockets in the protocols' tables, or "" if it cannot be read.
-function sockstat_listed(i,   k, line_count, line, word, listed) {
+function sockstat_listed(i,   k, line_count, line, word, socket_count, listed) {
   line_count = split(file_text(net(i, "protocols")), line, "\n")
   for (k = 1; k <= line_count; k++) {
-    if (split(substr(line[k], 1, 50), word) && word[3] > 0) listed += word[3]
+    split(substr(line[k], 1, 50), word)
+    socket_count = word[3] + 0
+    if (socket_count > 0) listed += socket_count
   }
   return line_count ? listed + 0 : ""
 }

@@ -127,7 +127,8 @@ BEGIN {
     if (peak[key] >= MIN_WAITING) {
       split(key, part, SUBSEP)
       i = part[1]
-      printf "%s %s %.0f %d %d %d %s\n", id[i], part[2], limit[key], samples[i],
+      inode = part[2]
+      printf "%s %s %.0f %d %d %d %s\n", id[i], inode, limit[key], samples[i],
         (seen[key] < samples[i] ? 0 : lowest[key]), \
         peak[key], path[key]
     }

@@ -7,9 +7,11 @@
 # It prints "reader UID GID PID BASE ENTRY…" with the entries of `reader.sh`, and "unread REASON COUNT NAME".
 
 # Returns how much a reader matters: root and system users on the host come first.
-function rank(reader,   part) {
+function rank(reader,   part, uid, pid) {
   split(reader, part, " ")
-  return (part[3] != 0) * 4294967296 + part[1]
+  uid = part[1]
+  pid = part[3]
+  return (pid != 0) * 4294967296 + uid
 }
 
 # Returns the index of the reader that is next in rank, and removes it from the ranking.
@@ -21,17 +23,24 @@ function take_next_reader(   k, best) {
   return best
 }
 $1 == "unread" { print $1, $2, $3, format_log_name($4) }
-($1 == "file" || $1 == "directory") && NF == 7 && !seen[$4, $7]++ {
-  reader = $2 " " $3 " " $4 " " $5
+($1 == "file" || $1 == "directory") && NF == 7 {
+  uid = $2
+  gid = $3
+  pid = $4
+  base = $5
+  written = $6
+  path = $7
+  if (seen[pid, path]++) next
+  reader = uid " " gid " " pid " " base
   if (!(reader in first_path)) {
     readers[++reader_count] = reader
     ranks[reader_count] = rank(reader)
-    first_path[reader] = ($4 == 0 ? "" : "/proc/" $4 "/root") $7
+    first_path[reader] = (pid == 0 ? "" : "/proc/" pid "/root") path
   }
-  relative = "." ($5 == "/" ? $7 : substr($7, length($5) + 1))
-  if ($1 == "file") add_log(reader, $6, relative)
+  relative = "." (base == "/" ? path : substr(path, length(base) + 1))
+  if ($1 == "file") add_log(reader, written, relative)
   else if (++directory_count[reader] <= MAX_LOGS) directories[reader] = directories[reader] " directory:0:" relative
-  else if (directory_count[reader] == MAX_LOGS + 1) print "unread skipped 1", format_log_name($7)
+  else if (directory_count[reader] == MAX_LOGS + 1) print "unread skipped 1", format_log_name(path)
 }
 END {
   for (k = 1; k <= reader_count && k <= MAX_READERS; k++) {

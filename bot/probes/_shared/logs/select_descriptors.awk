@@ -37,7 +37,8 @@ BEGIN { listed_count = split(ENVIRON["LISTED_DIRECTORIES"], listed, "\n") }
   if (link !~ /\//) link = directory "/" link
   if (link !~ /^\/proc\/[0-9]+\/fd\/[0-9]+$/ || !is_written_like_a_log(link, $1)) next
   split(link, part, "/")
-  if (per_process[part[3], is_listed(target)]++ < MAX_LOGS) print (is_listed(target) ? "listed:" : "other:") link
+  pid = part[3]
+  if (per_process[pid, is_listed(target)]++ < MAX_LOGS) print (is_listed(target) ? "listed:" : "other:") link
 }
 END {
   if (!NR) print "ls could not list the descriptors" >"/dev/stderr"

@@ -89,6 +89,24 @@ function start_reader(   k, path) {
   if (NF > 5) LAST_NAME = name_path(path)
 }
 
+# Takes over the heading of a log or the journal in $0.
+function start_log_at_heading(is_from_root,   kind, written, max_bytes, path) {
+  kind = $2
+  written = $3
+  max_bytes = $4
+  path = $5
+  if (kind == "journal" && is_from_root) start_log("journal", written, max_bytes)
+  else if (kind == "log" && is_assigned(path)) start_log(name_path(path), written, max_bytes)
+}
+
+# Reports the "unread" heading in $0, if it is valid.
+function pass_on_gap(   reason, count, path) {
+  reason = $3
+  count = $4
+  path = $5
+  if (reason ~ /^(skipped|timeout|unreadable)$/ && count ~ /^[0-9]+$/) report_gap(reason, count, name_path(path))
+}
+
 # Returns whether a line of syslog has the tag of PROGRAM, or of a part of it, as in "Keepalived_vrrp[7]".
 function is_from_program(line,   tag) {
   if (!match(line, / [^ ]+\[[0-9]+\]: /)) return 0
@@ -120,12 +138,10 @@ index($0, ROOT_TOKEN " ") == 1 || IS_READING && index($0, READER_TOKEN " ") == 1
   if ($2 == "reader" && is_from_root) {
     finish_reader()
     start_reader()
-  } else if ($2 == "journal" && is_from_root) {
-    start_log("journal", $3, $4)
-  } else if ($2 == "log" && is_assigned($5)) {
-    start_log(name_path($5), $3, $4)
-  } else if ($2 == "unread" && $3 ~ /^(skipped|timeout|unreadable)$/ && $4 ~ /^[0-9]+$/) {
-    report_gap($3, $4, name_path($5))
+  } else if ($2 == "journal" || $2 == "log") {
+    start_log_at_heading(is_from_root)
+  } else if ($2 == "unread") {
+    pass_on_gap()
   } else if ($2 == "end") {
     IS_READING = 0
   }
