@@ -110,9 +110,14 @@ async def test_notices_keep_updating_if_their_card_is_rendered_during_a_poll(tea
     assert polls == [fix.change.id] * 2
 
 
+async def wait_for_result(team: Team):
+    """A slow run shows its verdict in the progress message first, which has no *Run again* and is deleted later."""
+    return await team.wait_for_message(IMPACT, "Run again")
+
+
 async def test_message_is_updated_by_diagnoses_made_outside_slack(team: Team) -> None:
     await team.type("node-3")
-    first_message = await team.wait_for_message(IMPACT)
+    first_message = await wait_for_result(team)
     for value, words in (("new", RECOVERY_TEXT), ("old", IMPACT)):
         team.hosts.write("node-3", value)
         team.clock.offset_seconds += 2
@@ -122,7 +127,7 @@ async def test_message_is_updated_by_diagnoses_made_outside_slack(team: Team) ->
 
 async def test_finding_is_updated_by_a_change_that_replaced_its_fix(team: Team) -> None:
     await team.type("node-3")
-    first_message = await team.wait_for_message(IMPACT)
+    first_message = await wait_for_result(team)
     await team.pending()
     await team.type("propose node-3 value.set value=new because INC-1")
     await team.wait_until(lambda: team.changes("replaced"))
