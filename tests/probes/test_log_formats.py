@@ -80,3 +80,24 @@ def test_a_date_without_a_year_may_be_in_the_last_year(awk: str) -> None:
 
 def test_a_local_time_is_not_taken_for_utc_as_well(awk: str) -> None:
     assert search(awk, [f"2026-01-02 03:00:05 {ERROR}", "2026-01-02 04:00:09 served"], zone="+0100") == []
+
+
+@pytest.mark.parametrize(
+    ("later_line", "is_from_today"),
+    [
+        ("03:00:05.000 [main] INFO shop - served", True),
+        ("02:59:58.000 [pool] INFO shop - written late", True),
+        ("  the query had been running for 00:12:00", True),
+        ("15:00:00.000 [main] INFO shop - served", False),
+        ("02:50:00.000 [main] INFO shop - served", False),
+    ],
+)
+def test_the_later_lines_decide_the_day_of_a_line_without_a_date(awk, later_line, is_from_today) -> None:
+    lines = [f"03:00:00.000 [main] ERROR shop - {ERROR}", later_line, "03:00:09.000 [main] INFO shop - served"]
+    errors = list_errors(search(awk, lines, written=NOW))
+    assert errors == ([(10, DESCRIPTION)] if is_from_today else [])
+
+
+def test_a_log_without_dates_continues_past_midnight(awk: str) -> None:
+    lines = [f"23:59:50 {ERROR}", "00:00:05 served"]
+    assert list_errors(search(awk, lines, now=1767225610, written=1767225605)) == [(20, DESCRIPTION)]

@@ -2,15 +2,19 @@
 recorded:
   apache-error: ["Connection refused ... failed (127.0.0.1:9)", "failed ... backend (127.0.0.1)"]
   caddy: ["dial tcp: connect: Connection refused (127.0.0.1:9)"]
+  haproxy-rfc5424: ["HTTP 504, termination state sH"]
   haproxy-stdout: ["HTTP 504, termination state sH"]
   haproxy-syslog: ["HTTP 504, termination state sH"]
   haproxy-traditional-syslog: ["HTTP 504, termination state sH"]
   java: ["Connection refused"]
+  logback: ["Connection refused"]
   mariadb: ["too many connections"]
   nginx-access: ["HTTP 502"]
   nginx-error: ["connect() failed: Connection refused: while connecting to upstream (127.0.0.1:9)"]
   postgresql: ["too many clients already"]
+  prometheus: ["dial tcp: connect: Connection refused (127.0.0.1:9)"]
   redis: ["Connection refused"]
+  tomcat: ["Connection refused"]
 
 # Lines in the formats of other programs' documentation. Each was logged at 2026-01-02 03:00:00 UTC, and has one error:
 # <ERROR> stands for "dial tcp 10.9.0.3:5432: connect: connection refused".
@@ -30,12 +34,9 @@ written:
   CRI: '2026-01-02T03:00:00.123456789Z stderr F <ERROR>'
   JSON in CRI: '2026-01-02T04:00:00.1+01:00 stdout F {"uri":"/health","error":"<ERROR>"}'
   klog: 'E0102 03:00:00.123456       1 main.go:12] "Query" err="<ERROR>"'
-  RFC 5424: '<11>1 2026-01-02T03:00:00.003Z web-1 shop 7 - - <ERROR>'
   syslog: 'Jan  2 03:00:00 web-1 shop[7]: <ERROR>'
   the journal on RHEL 7: '2026-01-02T03:00:00+0000 web-1 shop[7]: <ERROR>'
   MySQL 8: '2026-01-02T03:00:00.123456Z 8 [ERROR] [MY-010584] [Repl] <ERROR>'
-  Tomcat: '02-Jan-2026 03:00:00.123 SEVERE [main] org.shop.Pool.open <ERROR>'
-  Logback: '03:00:00.123 [main] ERROR org.shop.Pool - <ERROR>'
   the time last: '<ERROR> [2026-01-02 03:00:00]'
   day first: '02.01.2026 03:00:00 <ERROR>'
   month first: '1/2/2026 3:00:00 AM <ERROR>'

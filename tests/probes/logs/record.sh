@@ -1,7 +1,8 @@
 #!/bin/bash
 # Writes the logs in this directory with the real programs, in their default formats and in New York's time zone.
-# Run it as root on Debian 12 with nginx, apache2, haproxy, caddy, postgresql, mariadb-server, redis-server, rsyslog, curl
-# and a JDK. Each program fails to reach 127.0.0.1:9, or is at its limit. `recorded_at` gets the Unix time.
+# Run it as root on Debian 12 with nginx, apache2, haproxy, caddy, postgresql, mariadb-server, redis-server, rsyslog, curl,
+# prometheus, liblogback-java, libtomcat10-java and a JDK. Each program fails to reach 127.0.0.1:9, or is at its limit.
+# `recorded_at` gets the Unix time.
 # shellcheck shell=bash
 set -eu
 [ $$ = 1 ] || exec unshare --net --pid --mount --uts --fork --mount-proc bash "$0"
@@ -26,6 +27,7 @@ cat >rsyslog.conf <<'END'
 module(load="imuxsock" SysSock.Name="/run/log")
 local0.* /run/haproxy-syslog.log
 local0.* /run/haproxy-traditional-syslog.log;RSYSLOG_TraditionalFileFormat
+local0.* /run/haproxy-rfc5424.log;RSYSLOG_SyslogProtocol23Format
 END
 rsyslogd -f rsyslog.conf -i /run/rsyslog.pid
 cat >haproxy.cfg <<'END'
@@ -64,16 +66,27 @@ public class Client {
   public static void main(String[] arguments) {
     try (var socket = new java.net.Socket("127.0.0.1", 9)) {
     } catch (java.io.IOException error) {
-      java.util.logging.Logger.getLogger("shop").log(java.util.logging.Level.SEVERE, "Order failed", new RuntimeException(error));
+      var failure = new RuntimeException(error);
+      java.util.logging.Logger.getLogger("shop").log(java.util.logging.Level.SEVERE, "Order failed", failure);
+      org.slf4j.LoggerFactory.getLogger("shop").error("Order failed", failure);
     }
   }
 }
 END
+CLASSPATH=.$(printf ':/usr/share/java/%s.jar' slf4j-api logback-core logback-classic tomcat10-juli)
+export CLASSPATH
 javac Client.java
+cat >tomcat.properties <<'END'
+handlers = java.util.logging.ConsoleHandler
+java.util.logging.ConsoleHandler.formatter = org.apache.juli.OneLineFormatter
+END
+echo 'scrape_configs: [{job_name: shop, http_sd_configs: [{url: "http://127.0.0.1:9/"}]}]' >prometheus.yml
 
 retry "$postgres/pg_isready" -h /run
 retry mariadb-admin --no-defaults -S /run/my.sock ping
-java Client 2>java.log
+prometheus --config.file prometheus.yml --storage.tsdb.path /run/tsdb --log.level warn &>prometheus.log &
+java -Djava.util.logging.config.file=tomcat.properties Client >/dev/null 2>tomcat.log &
+java Client >logback.log 2>java.log
 redis-server --save '' --replicaof 127.0.0.1 9 >redis.log &
 for port in 8001 8002 8003 8004; do retry curl --noproxy '*' "http://127.0.0.1:$port/"; done
 for _ in $(seq 12); do
@@ -82,6 +95,6 @@ for _ in $(seq 12); do
 done
 retry grep 'too many clients' postgresql.log
 retry grep 'Too many connections' mariadb.log
-retry grep 'refused' redis.log
+for log in redis.log prometheus.log tomcat.log; do retry grep 'refused' $log; done
 for log in *.log; do tail -n 20 "$log" >"/proc/self/fd/9/$log"; done
 date +%s >/proc/self/fd/9/recorded_at

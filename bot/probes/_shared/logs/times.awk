@@ -104,10 +104,17 @@ function find_time(line,   rest) {
   return parse_time(line)
 }
 
-# Returns the age of the time that was found last, if it is in that zone. One without a date is in the last 24 hours.
+# Shifts an age by whole days, into the 24 hours before `later_age`. Lines can be written up to a minute out of order.
+function shift_by_days(age, later_age,   offset) {
+  offset = (age - later_age + 60) % 86400
+  return later_age - 60 + (offset < 0 ? offset + 86400 : offset)
+}
+
+# Returns the age of the time that was found last, if it is in that zone.
+# One without a date is in the 24 hours before the log's mtime.
 function compute_age(zone,   age) {
   age = NOW - (DAYS * 86400 + CLOCK - zone)
-  return DAYS == "" ? (age + 60) % 86400 - 60 : age
+  return DAYS == "" ? shift_by_days(age, WRITTEN ? NOW - WRITTEN : 0) : age
 }
 
 # Returns the number of the line that dates line k: itself, or the first line of its stack trace. Returns 0 if none does.
@@ -129,8 +136,8 @@ function infer_zone(   last, k, written_age, zone) {
   return abs(compute_age(zone) - written_age) <= 6 && (DAYS == "" || abs(zone) <= 14 * 3600) ? zone : LOCAL_ZONE
 }
 
-# Returns the age of line k in seconds, or -1 if it has no time or one in the future.
-function find_age(k,   age) {
+# Does the work of find_age, without regard to the lines after line k.
+function parse_age(k,   age) {
   if (!find_time(LINE[k])) return -1
   if (ZONE == "" && ZONE_LOG_NUMBER != LOG_NUMBER) {
     LOG_ZONE = infer_zone()
@@ -141,4 +148,24 @@ function find_age(k,   age) {
   # On a busy host, a log is read some seconds after `now`, and its last line is newer than that.
   if (age < 0) return age < -60 ? -1 : 0
   return age
+}
+
+# Sets INFERRED_AGE for each line that has a time but no date, as in Logback's default format.
+# Each is in the 24 hours before the next. Only times in the same column count, because a duration also looks like a time.
+function infer_ages(   k, age, later_age) {
+  for (k = LINES; k > 0; k--) {
+    if ((age = parse_age(k)) < 0 || DAYS != "") continue
+    if (TIME_END in later_age) age = shift_by_days(age, later_age[TIME_END])
+    INFERRED_AGE[k] = later_age[TIME_END] = age
+  }
+}
+
+# Returns the age of line k in seconds, or -1 if it has no time or one in the future.
+function find_age(k,   age) {
+  if ((age = parse_age(k)) < 0 || DAYS != "") return age
+  if (INFERRED_LOG_NUMBER != LOG_NUMBER) {
+    infer_ages()
+    INFERRED_LOG_NUMBER = LOG_NUMBER
+  }
+  return INFERRED_AGE[k]
 }
