@@ -50,3 +50,14 @@ def test_tail_has_the_output_of_a_container(engine: Engine, netdiag: Netdiag) ->
     assert "serving, token=***" in netdiag.cli("tail", "box", engine.label("web")).stdout
     stopped = netdiag.cli("tail", "box", engine.label("db")).stdout
     assert ("found no log lines" if engine.kind == "rootless" else "no space left") in stopped
+
+
+def test_the_log_search_reads_the_engine_s_own_format(engine: Engine, netdiag: Netdiag) -> None:
+    """Docker writes JSON, and Podman's `k8s-file` driver writes CRI's format."""
+    engine.start("shop", "get 127.0.0.1 9")
+    engine.wait_for_requests("shop", "failed")
+    (host,) = netdiag.json("show", "box", "logs", "refused")["hosts"]
+    assert host["unread"] == []
+    container_id = engine.inspect("shop", "{{.Id}}")
+    counts = [row["count"] for row in host["rows"] if container_id[:12] in row["section"]]
+    assert 5 <= sum(counts) <= len(engine.cli("logs shop").splitlines()), host

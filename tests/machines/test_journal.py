@@ -2,9 +2,12 @@
 
 import time
 
+import pytest
+
 from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
+from tests.machines.roots import RELEASES
 
 NGINX = """
 sed -i 's/worker_connections .*/worker_connections 8;/; s/^worker_processes .*/worker_processes 1;/
@@ -55,3 +58,13 @@ def test_an_old_message_explains_why_a_proxy_closes_its_connections(machine: Mac
         assert "Layer7 wrong status" in read_warnings(netdiag, machine)["server-closes-connections"]
         machine.sh("sed -i s,/missing,/, /etc/haproxy/haproxy.cfg; systemctl restart haproxy")
         assert_recovered(netdiag, machine, load)
+
+
+@pytest.mark.parametrize("release", ["debian11", *RELEASES])
+def test_the_newest_entries_of_a_busy_journal_are_read(machine: Machine, netdiag: Netdiag) -> None:
+    """journalctl changed in systemd 254 which entries it selects, and these releases have 247, 252 and 257."""
+    machine.sh("seq -f 'finished job %0200g' 1500 | logger -t worker")
+    machine.sh("logger -t shop 'connect to 10.7.0.2:5432: Connection refused'; journalctl --sync")
+    (host,) = netdiag.json("show", machine.name, "logs", "10.7.0.2")["hosts"]
+    assert [row["count"] for row in host["rows"] if row["section"] == "journal"] == [1]
+    assert any("journal" in gap for gap in host["unread"])
