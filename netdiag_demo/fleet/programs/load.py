@@ -201,7 +201,8 @@ def bursts(address: str, port: str) -> None:
     report_ready()
     while True:
         with contextlib.suppress(OSError):
-            sockets = [socket.create_connection((address, int(port)), timeout=2.0) for _ in range(8)]
+            # TCP backs off after a drop, and waiting for it would pause the bursts for most of a diagnosis.
+            sockets = [socket.create_connection((address, int(port)), timeout=0.2) for _ in range(8)]
             for _ in range(20):
                 for sock in sockets:
                     sock.sendall(bytes(30000))
