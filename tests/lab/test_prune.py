@@ -283,6 +283,7 @@ async def test_a_drain_is_rolled_back_if_the_spare_server_fails_its_first_client
     await director.fleet.sh("lb-1", f"ip -n servers rule add {rule}")
     try:
         record = await director.apply(await director.request("failover", "ipvs.drain"))
+        await asyncio.sleep(3)  # an attempt from before the rollback takes 2 s to time out and be counted
         assert await director.are_clients_answered()
     finally:
         await director.fleet.sh("lb-1", f"ip -n servers rule del {rule}")
