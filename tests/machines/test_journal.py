@@ -63,6 +63,7 @@ def test_an_old_message_explains_why_a_proxy_closes_its_connections(machine: Mac
 @pytest.mark.parametrize("release", ["debian11", *RELEASES])
 def test_the_newest_entries_of_a_busy_journal_are_read(machine: Machine, netdiag: Netdiag) -> None:
     """journalctl changed in systemd 254 which entries it selects, and these releases have 247, 252 and 257."""
+    machine.sh("systemctl stop '*syslog*'")  # on Debian 11, rsyslog's copies would be named before the journal
     machine.sh("seq -f 'finished job %0200g' 1500 | logger -t worker")
     machine.sh("logger -t shop 'connect to 10.7.0.2:5432: Connection refused'; journalctl --sync")
     (host,) = netdiag.json("show", machine.name, "logs", "10.7.0.2")["hosts"]
