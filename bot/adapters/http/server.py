@@ -26,6 +26,7 @@ from bot.engine.metrics.port import Meter
 
 MAX_CONNECTIONS = 64
 DEADLINE = 30.0
+LINGERING_SECONDS = 5.0
 LOG_INTERVAL_SECONDS = 60.0
 """Minimum seconds between two log lines for the same kind of rejection."""
 
@@ -104,7 +105,8 @@ async def serve_http(listen: str, routes: Routes, meter: Meter) -> AsyncIterator
         request_factory=partial(_Request, loop=loop, client_max_size=MAX_BODY_BYTES),
         access_log=None,
         logger=_DISABLED_LOGGER,
-        lingering_time=0,
+        # Closing with unread data resets the connection, and a client that is still sending would miss the refusal.
+        lingering_time=LINGERING_SECONDS,
         auto_decompress=False,  # a small compressed body could expand to a large one
         max_headers=64,
     )

@@ -1,11 +1,12 @@
 """The HTTP server on loopback with a real store: access, stored alerts, and responses."""
 
 import asyncio
+import http.client
 import io
 import json
 import socket
 from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, closing
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -146,6 +147,17 @@ async def test_rejected_request_gets_a_reason_and_stores_nothing(serve: Serve, n
         assert TOKEN not in response[1]
         assert http_server.intake.inbox.queued_count == 0
         assert (await http_server.post(SAMPLE_WEBHOOK_BODY.encode()))[0] == 200
+
+
+async def test_a_client_that_sends_its_whole_body_first_gets_the_refusal(serve: Serve) -> None:
+    def post(port):
+        with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=60)) as connection:
+            connection.request("POST", "/alerts", b" " * 16_000_000, JSON_HEADERS)  # more than the socket buffers hold
+            with connection.getresponse() as response:
+                return response.status
+
+    async with serve() as http_server:
+        assert await asyncio.to_thread(post, http_server.port) == 413
 
 
 async def test_a_body_without_a_length_is_cut_off_at_the_limit(serve: Serve) -> None:
