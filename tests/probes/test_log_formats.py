@@ -98,6 +98,11 @@ def test_the_later_lines_decide_the_day_of_a_line_without_a_date(awk, later_line
     assert errors == ([(10, DESCRIPTION)] if is_from_today else [])
 
 
+def test_a_log_without_dates_may_be_written_after_its_listing(awk: str) -> None:
+    lines = ["02:55:10 served", f"03:00:10 {ERROR}"]
+    assert list_errors(search(awk, lines, written=NOW - 300)) == [(0, DESCRIPTION)]
+
+
 def test_a_log_without_dates_continues_past_midnight(awk: str) -> None:
     lines = [f"23:59:50 {ERROR}", "00:00:05 served"]
     assert list_errors(search(awk, lines, now=1767225610, written=1767225605)) == [(20, DESCRIPTION)]

@@ -111,10 +111,10 @@ function shift_by_days(age, later_age,   offset) {
 }
 
 # Returns the age of the time that was found last, if it is in that zone.
-# One without a date is in the 24 hours before the log's mtime.
+# One without a date is in the 24 hours before the log's mtime. A recent log may have been written again since its listing.
 function compute_age(zone,   age) {
   age = NOW - (DAYS * 86400 + CLOCK - zone)
-  return DAYS == "" ? shift_by_days(age, WRITTEN ? NOW - WRITTEN : 0) : age
+  return DAYS == "" ? shift_by_days(age, WRITTEN && NOW - WRITTEN > LOG_WINDOW_SECONDS ? NOW - WRITTEN : 0) : age
 }
 
 # Returns the number of the line that dates line k: itself, or the first line of its stack trace. Returns 0 if none does.
