@@ -140,6 +140,12 @@ resent:
   writer: tcp_retransmits
   readers: [tcp_retransmits]
 
+searched-log:
+  fields: [UID, PID, PATH, ROWS…]
+  meaning: The errors in a log file that this user has read, in the format of `_shared/logs/cache.awk`
+  writer: keepalived_log
+  readers: [failing_flows]
+
 sent:
   fields: [NS, SEGMENTS]
   meaning: The value of `RetransSegs` in the first sample

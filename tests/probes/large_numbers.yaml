@@ -110,7 +110,7 @@
 - program: function classify_nginx
   vars: {client: 10.0.0.1}
   input: |
-    R reader log 0 / file:0:./a
+    R reader log 0 0 / file:0:./a
     T
     T log 0 9999 ./a
     10.0.0.1:4000 [29/Dec/2026:09:00:00.123] web app/one 0/0/0/-1/5001 504 <N> - - sH-- 1/1/0/0/0 0/0 "GET / HTTP/1.1"
@@ -291,15 +291,16 @@
 - {program: '"LISTED"', input: <N> -rw <N> <N> ./a//, output: "file:<N>:./a"}
 - {program: '(NR > 1 ? ', input: a <N>, output: a\0040<N>}
 - {program: 'print format_log_name($0)', input: a\0040<N>, output: a?<N>}
-- {program: 'in HAS_GAP', input: "R reader log 0 / file:0:./a\nT\nT log 0 9999 ./a\n<N>\nT end", output: <N>}
+- {program: MAX_CACHE_BYTES, input: "searching <N> 0 /a\nerror % <N>", output: "<N> 0 /a error % <N>\x1f"}
+- {program: 'in HAS_GAP', input: "R reader log 0 0 / file:0:./a\nT\nT log 0 9999 ./a\n<N>\nT end", output: <N>}
 - program: function print_bursts(
   vars: {now: "2147483650 +0000"}
-  input: "R reader log 0 / file:0:./a\nT\nT log 0 9999 ./a\n2038-01-19 03:04:10 web-1 node[<N>]: connect ECONNREFUSED 10.0.0.9:5432\n2147483649 *<N> too many connections\nT end"
+  input: "R reader log 0 0 / file:0:./a\nT\nT log 0 9999 ./a\n2038-01-19 03:04:10 web-1 node[<N>]: connect ECONNREFUSED 10.0.0.9:5432\n2147483649 *<N> too many connections\nT end"
   output: |
     error /a 1 1 1 too many connections
     error /a 1 600 600 node: connect ECONNREFUSED (10.0.0.9:5432)
     logged /a 1 too many connections
-- {program: function identify(, vars: {pid: <N>}, input: "R reader log 0 / file:0:./a\nT\nT log 0 9999 ./a\n*<N> too many connections\nT end", output: says <N> too many connections}
+- {program: function identify(, vars: {pid: <N>}, input: "R reader log 0 0 / file:0:./a\nT\nT log 0 9999 ./a\n*<N> too many connections\nT end", output: says <N> too many connections}
 - {program: 'newest[entry]', vars: {entries: " a "}, input: "2147483646 a/1\n4294967294 a/<N>", output: 4294967294 /etc/a/<N>}
 
 # The configuration and the DNS servers of a path
@@ -369,7 +370,7 @@
 - {program: 'ENVIRON["UNIT_GROUP"]', env: {UNIT_GROUP: /a}, input: "/proc/7/cgroup:0::/a/<N>\n/proc/8/cgroup:0::/ab", output: "7"}
 - {program: 'print "more", NR - most', vars: {most: 1}, input: "7 <N>\n8 <N>", output: "7 <N>\nmore 1"}
 - {program: 'print "truncated"', input: "# <N>\ninclude <N>.conf;", output: "2 include <N>.conf;\ninclude <N>.conf"}
-- {program: 'has_name++', input: "t reader log 0 /\nt\nt journal 0 999\nsent <N>\nt end", output: "log journal\n| sent <N>"}
+- {program: 'has_name++', input: "t reader log 0 0 /\nt\nt journal 0 999\nsent <N>\nt end", output: "log journal\n| sent <N>"}
 
 # Use of a real server
 - {program: '$1 == inode { print $2 }', vars: {inode: <N>}, input: "<N> 7 1", output: "7"}

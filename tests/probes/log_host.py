@@ -3,7 +3,12 @@
 import subprocess
 from dataclasses import dataclass
 
+from bot.probes.failing_flows.script import READ_LOGS
 from tests.shells import SYSTEMS
+
+PATIENT_READER = READ_LOGS + "MAX_READING_SECONDS=60 MAX_LISTING_SECONDS=60\n"
+"""A busy machine can miss the usual limits."""
+MASTER_LOG_LINE = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
 
 _PREPARE = r"""
 for directory in /run /var/log /var/lib /srv; do mount -t tmpfs -o mode=755 tmpfs $directory; done
@@ -36,7 +41,7 @@ class LogHost:
 
     def run(self, setup: str, script: str) -> str:
         """Run `setup` in bash as root, and return the output of `script`. It gets the variable `pid` of the setup."""
-        program = f'{_PREPARE}{setup}\npid=${{pid:-}} PATH=/run/bin:$PATH /run/bin/sh -c "$1" | cat'
+        program = f'{_PREPARE}{setup}\npid=${{pid:-}} PATH=/run/bin:$PATH /run/bin/sh -c "$1" 4>/dev/null | cat'
         namespaces = ["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc"]
         variables = {
             "PATH": "/usr/sbin:/usr/bin:/sbin:/bin",

@@ -20,7 +20,7 @@ def run_awk(awk: str, program: str, lines: Iterable[str], **variables: object) -
 def frame_log(lines: Iterable[str], *, written: int = 0, max_bytes: int = MAX_LOG_BYTES) -> list[str]:
     """The output of a reader of /app.log. Of a longer log, it has only the end."""
     text = "".join(f"{line}\n" for line in lines)[-max_bytes:]
-    heading = ["ROOT reader log 0 / file:0:./app.log", "READER", f"READER log {written} {max_bytes} ./app.log"]
+    heading = ["ROOT reader log 0 0 / file:0:./app.log", "READER", f"READER log {written} {max_bytes} ./app.log"]
     return [*heading, text, "READER end"]
 
 

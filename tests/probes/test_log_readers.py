@@ -11,22 +11,17 @@ from bot.core.visit.unprivileged import IDENTIFY_PROCESS
 from bot.probes import keepalived_log, kernel_log
 from bot.probes._shared.logs.gaps import describe_gaps, split_gaps
 from bot.probes._shared.logs.script import PRINT_LINES
-from bot.probes.failing_flows.script import READ_LOGS
 from bot.probes.recent_logs import HIGHER_LIMITS
-from tests.probes.log_host import LogHost
+from tests.probes.log_host import MASTER_LOG_LINE, PATIENT_READER, LogHost
 from tests.shells import EACH_SYSTEM
 
 pytestmark = pytest.mark.needs("namespaces")
 
-PATIENT_READER = (
-    READ_LOGS + "MAX_READING_SECONDS=60 MAX_LISTING_SECONDS=60\n"
-)  # a busy machine can miss the usual limits
 SEARCH = "search_logs | grep -vE '^(error |logs searched$)' || true"
 READ_RECENT_LOGS = PATIENT_READER + SEARCH
-READ_PROCESS_LOG = PATIENT_READER + 'read_own_log "$pid"'
+READ_PROCESS_LOG = PATIENT_READER + 'add_failing_server 1 "$pid"; read_logs | grep -E "^(says|not-read) " || true'
 READ_KEEPALIVED_LOG = "PLAN=$pid\n" + keepalived_log.SCRIPT
 CONTAINER_ID = "ab" * 32
-MASTER_LOG_LINE = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
 JOURNALD = "/lib/systemd/systemd-journald"
 START_JOURNALD = f"""
     mkdir -p /run/systemd/system /run/etc/upper /run/etc/work

@@ -77,7 +77,7 @@ read_namespace() {
         print pid[$5]
         exit
       }')
-      [ -z "$pid" ] || read_own_log "$pid"
+      add_failing_server "$namespace" "$pid"
       ;;
   esac
   case $rows in
@@ -118,7 +118,7 @@ read_forwarded() {
     done
 }
 
-# Names the server that closes its connections, and reads its log.
+# Names the server that closes its connections.
 # Arguments: namespace, port.
 explain_closing() {
   closing_namespace=$1 port=$2
@@ -132,7 +132,7 @@ explain_closing() {
   [ -z "$pid" ] || {
     echo "acceptor $port $pid"
     print_processes "acceptor $pid"
-    read_own_log "$pid"
+    add_failing_server "$closing_namespace" "$pid"
   }
 }
 # the listeners' output waits in the pipe, so it cannot end up inside another line
@@ -144,8 +144,7 @@ listen_for_errors | {
     namespace=$1 namespace_pid=$2 symptoms=$3
     socket_symptoms=${symptoms#+swallowed}
     case ${socket_symptoms%+untracked} in
-      '' | +forwarded | +closed) ;;
-      logs) search_logs </dev/null ;;
+      '' | +forwarded | +closed | logs) ;;
       *) read_namespace "$namespace" "$namespace_pid" "$symptoms" </dev/null || exit ;;
     esac
     shift 3
@@ -154,4 +153,5 @@ listen_for_errors | {
     echo "$word $closing_namespace $port $rest"
     [ "$word" != closing ] || explain_closing "$closing_namespace" "$port" </dev/null
   done
+  case $PLAN in *logs*) read_logs </dev/null ;; esac
 }

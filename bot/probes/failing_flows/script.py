@@ -5,7 +5,7 @@ from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.probes._shared.conntrack import LIST_CONNTRACK
 from bot.probes._shared.flow import HEX_ADDRESS
-from bot.probes._shared.logs.script import LOG_FUNCTIONS, PROCESS_LOGS, SEARCH_LOGS
+from bot.probes._shared.logs.script import CACHE_SEARCHES, LOG_FUNCTIONS, PROCESS_LOGS, SEARCH_LOGS
 from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS
 from bot.probes._shared.text import EXPECT_OUTPUT, REPORT_INACCESSIBLE, require_tools
 
@@ -26,7 +26,12 @@ GATHER = Gather(
 GROUP_UNREPLIED = read_script(__name__, "group_unreplied.awk")
 LAST_MESSAGES = read_script(__name__, "last_messages.awk")
 READ_LOGS = (
-    LOG_FUNCTIONS + SEARCH_LOGS + PROCESS_LOGS + read_script(__name__, "read_own_log.sh", LAST_MESSAGES=LAST_MESSAGES)
+    LOG_FUNCTIONS
+    + SEARCH_LOGS
+    + CACHE_SEARCHES
+    + PROCESS_LOGS
+    + RECORD_FUNCTIONS
+    + read_script(__name__, "read_logs.sh", LAST_MESSAGES=LAST_MESSAGES)
 )
 FLOW_FUNCTIONS = (
     require_tools("ss", "awk", "ip")
@@ -46,7 +51,6 @@ SCRIPT = (
     + REPORT_INACCESSIBLE
     + LIST_CONNTRACK
     + READ_LOGS
-    + RECORD_FUNCTIONS
     + read_script(
         __name__,
         "read_flows.sh",

@@ -19,7 +19,14 @@ from bot.core.visit.probe import (
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._shared.logs import require_logs
-from bot.probes._shared.logs.script import LOG_FUNCTIONS, LOG_VALUES, PRINT_LINES, PRINT_NAME
+from bot.probes._shared.logs.script import (
+    CACHE_SEARCHES,
+    LOG_FUNCTIONS,
+    LOG_VALUES,
+    PRINT_LINES,
+    PRINT_NAME,
+    SEARCH_PROGRAMS,
+)
 from bot.probes._shared.text import get_known_facts, parse_number, require_evidence
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance, VrrpRouter
 from bot.probes.keepalived_log.events import (
@@ -104,8 +111,19 @@ _EVENT_PATTERN = (
 GATHER = Gather((), awk=read_script(__name__, "gather.awk"))
 
 REDUCE = LOG_VALUES + read_script(__name__, "reduce.awk", EVENT_PATTERN=_EVENT_PATTERN)
-SCRIPT = LOG_FUNCTIONS + read_script(
-    __name__, "read_log.sh", REDUCE=REDUCE, PRINT_LINES=PRINT_LINES, PRINT_NAME=PRINT_NAME, MAX_OTHER_PROCESSES=8
+SCRIPT = (
+    LOG_FUNCTIONS
+    + SEARCH_PROGRAMS
+    + CACHE_SEARCHES
+    + read_script(
+        __name__,
+        "read_log.sh",
+        REDUCE=REDUCE,
+        PRINT_LINES=PRINT_LINES,
+        PRINT_NAME=PRINT_NAME,
+        MAX_OTHER_PROCESSES=8,
+        MAX_FILE_BYTES=400_000,
+    )
 )
 
 _HOST_TIME_LINE = re.compile(r"now (\d{1,11}) ([+-])(\d\d)(\d\d)")

@@ -15,14 +15,16 @@ read_journal() {
   print_journal 1000000 -o "$journal_format" --since=-35min "$@" | awk "$PRINT_LINES"
 }
 
-# Prints the ends of the system's log files of these names.
-# Arguments: bytes of each, names.
-read_system_logs() {
-  bytes=$1
-  shift
-  for name in "$@"; do
-    [ ! -e "$system_logs/$name" ] || print_file_row "$system_logs/$name" 0 | print_logs log "$bytes"
-  done | awk "$PRINT_LINES"
+# Prints the last lines of the file in a row.
+# Arguments: row.
+read_file() {
+  printf '%s\n' "$1" | print_and_search_logs log "$MAX_FILE_BYTES" | awk "$PRINT_LINES"
+}
+
+# Prints the last lines of one of the system's log files.
+# Arguments: name.
+read_system_log() {
+  [ ! -e "$system_logs/$1" ] || read_file "$(print_file_row "$system_logs/$1" 0)"
 }
 
 # Prints $lines.
@@ -32,24 +34,33 @@ print_log() {
   case $lines in *"timer expired"* | *"Entering "*) has_events=yes ;; esac
 }
 
-# Prints the events in a process's own log file. Fails if the process writes its log to no file.
-# Arguments: pid, maximum number of lines.
-print_console() {
-  rows=$(list_open_logs 0 "/proc/$1/fd" 2>/dev/null | head -n 4)
+# Sets $console_row and $console_events for the first file that has a change of state. Without one, the events are empty.
+# Arguments: rows, maximum number of lines.
+find_console() {
+  rows=$1
   while [ -n "$rows" ]; do
     console_row=${rows%%"$LINE_BREAK"*}
     rows=${rows#"$console_row"}
     rows=${rows#?}
-    lines=$(printf '%s\n' "$console_row" | print_logs log 400000 | awk "$PRINT_LINES" | reduce own "$2")
-    case $lines in
-      *STATE*)
-        print_log "$1" "${console_row##* }"
-        return 0
-        ;;
-    esac
+    console_events=$(read_file "$console_row" | reduce own "$2")
+    case $console_events in *STATE*) return ;; esac
     is_past_deadline && break
   done
-  return 1
+  console_events=
+}
+
+# Prints the events in a process's own log file. Fails if the process writes its log to no file.
+# Arguments: pid, maximum number of lines.
+print_console() {
+  rows=$(list_open_logs 0 "/proc/$1/fd" 2>/dev/null | head -n 4)
+  [ -n "$rows" ] || return
+  # keepalived's children inherit its files.
+  open_files=$(printf '%s\n' "$rows" | while read -r _ owner _ _ _ _ path; do printf '%s\n' "$owner $path"; done)
+  if [ "$open_files" != "${previous_files-}" ] || ! have_same_files "$1" "$previous_pid"; then
+    find_console "$rows" "$2"
+  fi
+  previous_files=$open_files previous_pid=$1 lines=$console_events
+  [ -n "$lines" ] && print_log "$1" "${console_row##* }"
 }
 
 # Prints the events in a process's journal, or fails if there are none.
@@ -73,7 +84,12 @@ print_shared_log() {
   fi
   for name in keepalived.log messages syslog daemon.log; do
     [ -e "$system_logs/$name" ] || continue
-    lines=$(read_system_logs 400000 "$name.1" "$name" | reduce shared 2000)
+    log_text=$(read_system_log "$name")
+    [ "$name" != "$pause_log" ] || pause_log_text=$log_text
+    lines=$({
+      read_system_log "$name.1"
+      printf '%s\n' "$log_text"
+    } | reduce shared 2000)
     case $lines in
       *keepalived*STATE*)
         print_log 0 "/var/log/$name"
@@ -88,10 +104,10 @@ print_pauses() {
   echo '-- others'
   if has_journal; then
     read_journal _SYSTEMD_UNIT=chrony.service _SYSTEMD_UNIT=chronyd.service + _TRANSPORT=kernel
-  elif [ -e "$system_logs/messages" ]; then
-    read_system_logs 400000 messages
+  elif [ -n "$pause_log_text" ]; then
+    printf '%s\n' "$pause_log_text"
   else
-    read_system_logs 400000 syslog
+    read_system_log "$pause_log"
   fi | reduce others 50
 }
 
@@ -107,28 +123,37 @@ is_past_deadline() {
   [ "$centiseconds" -ge "$deadline" ]
 }
 
+# Prints the events of the processes in $PLAN.
+print_events() {
+  read_centiseconds
+  deadline=$((centiseconds + 300)) has_events='' needs_shared_log='' others=''
+  # Users and containers can start any number of processes with this name, so root's come first, the host's own at once.
+  for pid in $PLAN; do
+    read_process_ids "$pid" || continue
+    if [ "$process_uid" = 0 ] && sees_host_files "$pid" && ! is_setuid "$pid"; then
+      print_console "$pid" 2000 || needs_shared_log=yes
+    elif [ "$process_uid" = 0 ] && ! is_setuid "$pid"; then
+      others="$pid $others"
+    else
+      others="$others $pid"
+    fi
+  done
+  left=$MAX_OTHER_PROCESSES
+  for pid in $others; do
+    if [ $((left -= 1)) -lt 0 ] || is_past_deadline; then
+      needs_shared_log=yes
+      break
+    fi
+    print_console "$pid" 300 || print_own_journal "$pid" || needs_shared_log=yes
+  done
+  [ -z "$needs_shared_log" ] || print_shared_log
+  [ -z "$has_events" ] || print_pauses
+}
+
 prepare_logs || exit 0
 echo "now $log_clock"
-read_centiseconds
-deadline=$((centiseconds + 300)) has_events='' needs_shared_log='' others=''
-# Users and containers can start any number of processes with this name, so root's come first, the host's own at once.
-for pid in $PLAN; do
-  read_process_ids "$pid" || continue
-  if [ "$process_uid" = 0 ] && sees_host_files "$pid" && ! is_setuid "$pid"; then
-    print_console "$pid" 2000 || needs_shared_log=yes
-  elif [ "$process_uid" = 0 ] && ! is_setuid "$pid"; then
-    others="$pid $others"
-  else
-    others="$others $pid"
-  fi
-done
-left=$MAX_OTHER_PROCESSES
-for pid in $others; do
-  if [ $((left -= 1)) -lt 0 ] || is_past_deadline; then
-    needs_shared_log=yes
-    break
-  fi
-  print_console "$pid" 300 || print_own_journal "$pid" || needs_shared_log=yes
-done
-[ -z "$needs_shared_log" ] || print_shared_log
-[ -z "$has_events" ] || print_pauses
+pause_log=messages pause_log_text=''
+[ -e "$system_logs/messages" ] || pause_log=syslog
+cache_searches print_events
+IFS=$LINE_BREAK
+for cached_search in $cached_searches; do printf 'searched-log %s\n' "$cached_search" >&4; done

@@ -17,7 +17,7 @@ from bot.probes import catalog
 from tests.shells import EACH_AWK_LINE, command_line_params
 
 DECLARED_RECORDS = yaml.safe_load(files("bot.probes").joinpath("records.yaml").read_text("utf-8"))
-WRITE_PATTERN = r"""(?:\bcarry\((?:sprintf\()?|\becho (?=[^;\n]*>&4))["']*([\w-]+)"""
+WRITE_PATTERN = r"""(?:\bcarry\((?:sprintf\()?|\b(?:echo|printf) (?=[^;\n]*>&4))["']*([\w-]+)"""
 READ_PATTERN = r"""\b(?:has_record|for_each_record|read_records|index_records)[ (]"?([\w-]+)"""
 SAMPLE_RECORDS = "queued 1 2\nnic queue 3\nqueue 1 /*\nqueue 12 5\nlooked"
 

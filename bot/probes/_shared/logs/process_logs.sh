@@ -43,12 +43,17 @@ list_process_logs() {
   [ -z "$container" ] || list_container_log "$container"
 }
 
+# Prints the rows of the files in which syslog keeps the messages of servers.
+list_syslog_files() {
+  for name in syslog messages auth.log secure haproxy.log; do
+    [ ! -e "$system_logs/$name" ] || print_file_row "$system_logs/$name" 0
+  done
+}
+
 # Prints the logs that a process shares with others: syslog and the journal.
 # Arguments: pid.
 print_shared_logs() {
-  for name in syslog messages auth.log secure haproxy.log; do
-    [ ! -e "$system_logs/$name" ] || print_file_row "$system_logs/$name" 0
-  done | print_logs syslog 1000000
+  list_syslog_files | print_logs syslog "$MAX_SYSLOG_BYTES"
   print_process_journal "$1"
 } 2>/dev/null </dev/null
 
@@ -56,5 +61,5 @@ print_shared_logs() {
 # Arguments: pid.
 print_process_logs() {
   print_shared_logs "$1"
-  list_process_logs "$1" | print_logs log 200000
+  list_process_logs "$1" | print_logs log "$MAX_LOG_BYTES"
 } 2>/dev/null </dev/null

@@ -33,6 +33,12 @@ prepare_logs() {
   set -f
 }
 
+# Succeeds if a path leads to the same file for two processes.
+# Arguments: pid, pid.
+have_same_files() {
+  [ "/proc/$1/root" -ef "/proc/$2/root" ] && [ "/proc/$1/ns/mnt" -ef "/proc/$2/ns/mnt" ]
+}
+
 # Fails if the entries are only directories, and their owner finds no recent log in them.
 # Most owners have none, and this takes a fraction of the processes of a reader.
 # Arguments: uid, entries.
@@ -56,7 +62,7 @@ enter_reader() {
   cd -P "$path" 2>/dev/null && [ "$PWD" = "$path" ] && may_have_logs "$reader_uid" "$@"
 }
 
-# Replaces this subshell with the reader that enter_reader has prepared.
+# Replaces this subshell with the reader that enter_reader has prepared. It leaves out the logs in $cached_paths.
 # Arguments: "log" or "syslog", bytes to read of each log, the words of the "reader" row after the first.
 exec_reader() {
   log_kind=$1 log_bytes=$2 role=user view=host
@@ -67,9 +73,9 @@ exec_reader() {
     view=process
     exec 6<"/proc/$reader_pid/root/."
   fi
-  printf '\n%s\n' "$log_token reader $log_kind $reader_pid $reader_base $*"
+  printf '\n%s\n' "$log_token reader $log_kind $reader_uid $reader_pid $reader_base $*"
   exec_as "SECONDS_LEFT=$MAX_READING_SECONDS; $RELAY" "$reader_uid" "$reader_gid" "$view" "$LOG_READER" \
-    "$PWD" "$log_bytes" "$role" "$@"
+    "$PWD" "$log_bytes" "$role" "${cached_paths-}" "$@"
 }
 
 # Prints the logs in the rows on its input, one reader after the other.
@@ -95,7 +101,7 @@ has_journal() {
 print_journal() {
   log_bytes=$1
   shift
-  printf '\n%s\n' "$log_token reader log 0 /" "$log_token" "$log_token journal 0 $log_bytes"
+  printf '\n%s\n' "$log_token reader log 0 0 /" "$log_token" "$log_token journal 0 $log_bytes"
   {
     timeout "$MAX_READING_SECONDS" journalctl -q --no-pager -r -o short-iso "$@" </dev/null
     case $? in

@@ -1,6 +1,7 @@
 # Prints the ends of one owner's logs, in the format that `stream.awk` describes. It runs as that owner.
 #
-# Arguments: the absolute path of the working directory, the bytes to read of each log, "root" or "user", and entries.
+# Arguments: the absolute path of the working directory, the bytes to read of each log, "root" or "user", the paths of
+# the logs that were searched before, and entries.
 # An entry is "file:MTIME:PATH", "directory:0:PATH", or "REASON:COUNT:PATH" for logs that are not read. Its path is
 # escaped, and relative to the working directory.
 # shellcheck disable=SC2154 # set by run_as and by unescape_path
@@ -42,10 +43,17 @@ print_end() (
   [ "$(readlink /proc/self/fd/0)" = "$absolute" ] && exec tail -c "$bytes"
 )
 
+# Succeeds if a log was searched before.
+# Arguments: escaped path.
+is_cached() {
+  case " $cached_paths " in *" $1 "*) return 0 ;; esac
+  return 1
+}
+
 read -r token </proc/sys/kernel/random/uuid || exit
 echo "$token"
-base=$1 bytes=$2 role=$3 entries='' listed=''
-shift 3
+base=$1 bytes=$2 role=$3 cached_paths=$4 entries='' listed=''
+shift 4
 set -f
 for entry in "$@"; do
   shift
@@ -66,7 +74,9 @@ set -- $entries
 for entry in "$@"; do
   kind=${entry%%:*} escaped=${entry#*:*:} number=${entry#*:}
   number=${number%%:*}
-  if [ "$kind" = file ]; then
+  if [ "$kind" = file ] && is_cached "$escaped"; then
+    printf '\n%s cached %s %s %s\n' "$token" "$number" "$bytes" "$escaped"
+  elif [ "$kind" = file ]; then
     printf '\n%s log %s %s %s\n' "$token" "$number" "$bytes" "$escaped"
     unescape_path "$escaped"
     print_end || printf '\n%s unread unreadable 1 %s\n' "$token" "$escaped"

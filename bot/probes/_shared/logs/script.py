@@ -1,5 +1,7 @@
 """Composes the shell and awk code that finds logs, reads them as their owners, and parses their lines."""
 
+from shlex import quote
+
 from bot.core.visit.quotes import QUOTED_LINE_KEYWORD
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import NOBODY, RELAY_SCRIPT, UNPRIVILEGED, UNUSED_GROUP
@@ -48,6 +50,7 @@ LOG_FUNCTIONS = (
     + read_script(
         __name__,
         "read.sh",
+        MAX_LOG_BYTES=MAX_LOG_BYTES,
         MAX_READING_SECONDS=3,
         MAX_LISTING_SECONDS=3,
         LINE_BREAK="\n",
@@ -65,7 +68,7 @@ LOG_FUNCTIONS = (
 )
 """Shell functions that read given files, a process's open files and the journal. Call `prepare_logs` first."""
 FIND_CONTAINER_ID = read_script(__name__, "find_container_id.awk")
-PROCESS_LOGS = read_script(__name__, "process_logs.sh", FIND_CONTAINER_ID=FIND_CONTAINER_ID)
+PROCESS_LOGS = read_script(__name__, "process_logs.sh", FIND_CONTAINER_ID=FIND_CONTAINER_ID, MAX_SYSLOG_BYTES=1_000_000)
 """The shell function `print_process_logs`. It needs `LOG_FUNCTIONS`."""
 
 LOG_VALUES = read_script(__name__, "values.awk", QUOTE=QUOTED_LINE_KEYWORD)
@@ -92,28 +95,39 @@ PARSE_ERRORS = (
 """`PARSE_LINES`, with awk functions that recognize an error and reduce it to known phrases."""
 SEARCH_ERRORS = (
     READ_HAPROXY_LOG
+    + read_script(__name__, "search.cache.awk")
     + read_script(__name__, "search.matches.awk", OTHER_ERRORS="|".join(OTHER_ERRORS), MAX_MATCHES=1_000)
     + read_script(
         __name__, "search.awk", BURST_SECONDS=BURST_SECONDS, MAX_MESSAGES=MAX_MESSAGES_PER_LOG, MAX_ERROR_ROWS=400
     )
 )
 """The rest of the awk program of `search_logs`, after `PARSE_ERRORS`."""
-SEARCH_LOGS = read_script(
+SEARCH_PROGRAMS = f"PARSE_ERRORS={quote(PARSE_ERRORS)}\nSEARCH_ERRORS={quote(SEARCH_ERRORS)}\n"
+"""The two parts of that program as shell variables."""
+CACHE_SEARCHES = read_script(
     __name__,
-    "find_in_directories.sh",
-    FIND_IN_DIRECTORIES=_RECORDS
-    + read_script(__name__, "find_in_directories.awk", NOBODY=NOBODY, UNUSED_GROUP=UNUSED_GROUP),
-) + read_script(
-    __name__,
-    "search.sh",
-    LOG_WINDOW_SECONDS=LOG_WINDOW_SECONDS,
-    MAX_LOG_BYTES=MAX_LOG_BYTES,
-    PARSE_ERRORS=PARSE_ERRORS,
-    SEARCH_ERRORS=SEARCH_ERRORS,
-    MAX_WORKERS=8,
-    MAX_DESCRIPTORS=8_192,
-    SELECT_PROCESSES=read_script(
-        __name__, "select_processes.awk", MAX_TABLES=8, MAX_SAMPLED=32, LOWEST_DESCRIPTORS=128
-    ),
+    "cache.sh",
+    MAX_STREAM_BYTES=16_000_000,
+    CACHE_SEARCHES=read_script(__name__, "cache.awk", MAX_CACHE_BYTES=8_000),
 )
-"""The shell function `search_logs`, and the variable `PARSE_ERRORS`. It needs `LOG_FUNCTIONS`."""
+"""Shell functions that search logs ahead of `search_logs`. They need `LOG_FUNCTIONS` and `SEARCH_PROGRAMS`."""
+SEARCH_LOGS = (
+    SEARCH_PROGRAMS
+    + read_script(
+        __name__,
+        "find_in_directories.sh",
+        FIND_IN_DIRECTORIES=_RECORDS
+        + read_script(__name__, "find_in_directories.awk", NOBODY=NOBODY, UNUSED_GROUP=UNUSED_GROUP),
+    )
+    + read_script(
+        __name__,
+        "search.sh",
+        LOG_WINDOW_SECONDS=LOG_WINDOW_SECONDS,
+        MAX_WORKERS=8,
+        MAX_DESCRIPTORS=8_192,
+        SELECT_PROCESSES=read_script(
+            __name__, "select_processes.awk", MAX_TABLES=8, MAX_SAMPLED=32, LOWEST_DESCRIPTORS=128
+        ),
+    )
+)
+"""The shell function `search_logs`, with `SEARCH_PROGRAMS`. It needs `LOG_FUNCTIONS`."""

@@ -137,6 +137,8 @@ function print_bursts(is_current,   k, kind, next_match, printed) {
 
 # Prints all rows of the current log.
 function search_log(   is_current) {
+  if (IS_CACHED) return print_cached_rows()
+  if (caching) start_cache_entry()
   split("", is_current)
   collect_matches()
   print_errors()

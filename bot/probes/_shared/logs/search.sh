@@ -30,7 +30,33 @@ search_journal() {
     awk -v now="$log_clock" -v quoting="$quoting" "$PARSE_ERRORS$SEARCH_ERRORS"
 }
 
-# Prints the rows of `search.awk`, and then "logs searched".
+# Succeeds if a cached search can replace one by the current reader. That of another user could hide errors.
+# Arguments: uid, pid and path of the cached search.
+is_reusable() {
+  [ "$1" = "$reader_uid" ] || return
+  case $3 in "${reader_base%/}"/*) ;; *) return 1 ;; esac
+  if [ "$2" = "$reader_pid" ] || have_same_files "$2" "$reader_pid"; then return 0; fi
+  # A sandboxed service has its own mounts, but shares the host's log directory.
+  case $3 in "$system_logs"/*) ;; *) return 1 ;; esac
+  [ "$reader_pid" = 0 ] && [ "$1" != "$NOBODY" ] && [ "/proc/$2/root" -ef / ]
+}
+
+# Sets $cached_paths and $cached_rows to the part of $cached_searches that the current reader can use.
+select_cached_searches() {
+  cached_paths='' cached_rows='' IFS=$LINE_BREAK
+  for cached_search in ${cached_searches-}; do
+    unset IFS
+    set -- $cached_search
+    is_reusable "$1" "$2" "$3" || continue
+    relative_path=.${3#"${reader_base%/}"}
+    shift 3
+    cached_paths="$cached_paths $relative_path"
+    cached_rows="$cached_rows$relative_path $*$LINE_BREAK"
+  done
+  unset IFS
+}
+
+# Prints the rows of `search.awk`, and then "logs searched". The logs in $cached_searches are not read again.
 search_logs() (
   prepare_logs || exit 0
   if has_journal; then search_journal & fi
@@ -42,8 +68,9 @@ search_logs() (
       # The readers run side by side, so that nobody's files can delay those of another.
       reader\ *)
         if enter_reader ${row#* }; then
+          select_cached_searches
           exec_reader log "$MAX_LOG_BYTES" ${row#* } |
-            awk -v now="$log_clock" -v quoting="$quoting" "$PARSE_ERRORS$SEARCH_ERRORS"
+            CACHED_ROWS=$cached_rows awk -v now="$log_clock" -v quoting="$quoting" "$PARSE_ERRORS$SEARCH_ERRORS"
         fi &
         ;;
       *) printf '%s\n' "$row" ;;

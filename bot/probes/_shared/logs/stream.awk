@@ -5,9 +5,10 @@
 # Headings begin with a random token, so no line of a log can pass for one. Root's token is the first word of the input.
 # Each reader prints its own as its first line, and only that reader's paths are accepted after it.
 #
-#   ROOT reader log|syslog PID BASE ENTRY…    as in `group_by_reader.awk`
-#   READER log MTIME BYTES PATH               then the last BYTES of the file
-#   READER journal 0 BYTES                    then the newest entries, newest first
+#   ROOT reader log|syslog UID PID BASE ENTRY…    as in `group_by_reader.awk`
+#   READER log MTIME BYTES PATH                   then the last BYTES of the file
+#   READER cached MTIME BYTES PATH                no lines, because they were searched before; sets IS_CACHED
+#   READER journal 0 BYTES                        then the newest entries, newest first
 #   ROOT|READER unread REASON COUNT PATH
 #   READER end
 #
@@ -51,7 +52,7 @@ function finish_log(   k, line) {
     }
   }
   # A limit on bytes cuts the oldest line.
-  if (IS_TRUNCATED && READER_KIND != "syslog") LINE[1] = ""
+  if (IS_TRUNCATED && (READER_KIND != "syslog" || !pid)) LINE[1] = ""
   LOG_NUMBER++
   search_log()
   SOURCE = ""
@@ -75,28 +76,30 @@ function finish_reader() {
 # Takes over the heading of a reader in $0.
 function start_reader(   k, path) {
   READER_KIND = $3
-  READER_PID = $4
-  READER_BASE = $5
+  READER_UID = $4
+  READER_PID = $5
+  READER_BASE = $6
   READER_TOKEN = ""
   IS_READING = 1
   LAST_NAME = "journal"
   split("", ASSIGNED)
-  for (k = NF; k > 5; k--) {
+  for (k = NF; k > 6; k--) {
     path = $k
     sub(/^[^:]*:[^:]*:/, "", path)
     ASSIGNED[path] = 1
   }
-  if (NF > 5) LAST_NAME = name_path(path)
+  if (NF > 6) LAST_NAME = name_path(path)
 }
 
 # Takes over the heading of a log or the journal in $0.
-function start_log_at_heading(is_from_root,   kind, written, max_bytes, path) {
+function start_log_at_heading(is_from_root,   kind, written, max_bytes) {
   kind = $2
   written = $3
   max_bytes = $4
-  path = $5
+  RELATIVE_PATH = $5
+  IS_CACHED = kind == "cached"
   if (kind == "journal" && is_from_root) start_log("journal", written, max_bytes)
-  else if (kind == "log" && is_assigned(path)) start_log(name_path(path), written, max_bytes)
+  else if (kind != "journal" && is_assigned(RELATIVE_PATH)) start_log(name_path(RELATIVE_PATH), written, max_bytes)
 }
 
 # Reports the "unread" heading in $0, if it is valid.
@@ -138,7 +141,7 @@ index($0, ROOT_TOKEN " ") == 1 || IS_READING && index($0, READER_TOKEN " ") == 1
   if ($2 == "reader" && is_from_root) {
     finish_reader()
     start_reader()
-  } else if ($2 == "journal" || $2 == "log") {
+  } else if ($2 == "journal" || $2 == "log" || $2 == "cached") {
     start_log_at_heading(is_from_root)
   } else if ($2 == "unread") {
     pass_on_gap()
