@@ -9,7 +9,10 @@ from pathlib import Path
 from tests.support.mounts import mount_empty
 
 MEMORY_LIMIT_BYTES = 1 << 30
-NETDIAG = ("prlimit", f"--data={MEMORY_LIMIT_BYTES}", "--cpu=120", sys.executable, "-m", "bot")
+LIMIT_MEMORY = ("prlimit", f"--data={MEMORY_LIMIT_BYTES}")
+NETDIAG = (*LIMIT_MEMORY, "--cpu=120", sys.executable, "-m", "bot")
+NETDIAG_SERVE = (*LIMIT_MEMORY, "--cpu=600", sys.executable, "-m", "bot", "serve")
+"""Posts to Slack are paced, so a bot can be busy for a quarter of an hour."""
 SANDBOX = f"ip link set lo up; {mount_empty('/run', '/var/lib')}; mount -t sysfs none /sys"
 MEASURE_USAGE = """\
 import resource, subprocess, sys

@@ -23,7 +23,7 @@ from netdiag_demo.slack.model import Person
 from tests.adapters.ssh.servers import free_port, keygen, public_key
 from tests.fakes.alerts import make_body, make_raw_alert
 from tests.lab.playbooks import PLAYBOOKS
-from tests.slow.capped import NETDIAG, build_environment, write
+from tests.slow.capped import NETDIAG, NETDIAG_SERVE, build_environment, write
 
 TOKEN = "a-token-for-the-limit-tests"
 USERS = [f"user{number}" for number in range(10)]
@@ -104,7 +104,7 @@ async def serve(directory: Path, slack: LocalSlack) -> AsyncIterator[Bot]:
     }
     log = directory / f"{port}.log"
     with log.open("wb") as output:
-        process = await asyncio.create_subprocess_exec(*NETDIAG, "serve", cwd=directory, env=environment, stderr=output)
+        process = await asyncio.create_subprocess_exec(*NETDIAG_SERVE, cwd=directory, env=environment, stderr=output)
     headers = {"Authorization": f"Bearer {TOKEN}", "Content-Type": "application/json"}
     try:
         async with aiohttp.ClientSession(
