@@ -11,7 +11,8 @@ from functools import lru_cache
 from bot.adapters.ssh.frame import BULK_MIN_BYTES, wrap_upload
 from bot.adapters.ssh.packing import wrap_packed
 
-_VARIABLES = ("kept_1", "kept_2", "kept_3")
+_VARIABLES = ("kept_1", "kept_2", "kept_3", "kept_4")
+"""A diagnosis that proposes a fix runs four programs."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,7 +24,7 @@ class _Kept:
 
 
 class ProgramCache:
-    """Keeps the most recently used texts. With `packs`, it compresses them and reuses the lines of the others."""
+    """Keeps the longest and the most recent texts. With `packs`, it compresses them and reuses known lines."""
 
     def __init__(self, *, packs: bool = False, bulk: bool = False) -> None:
         self._packs = packs
@@ -37,8 +38,7 @@ class ProgramCache:
         name = next((name for name, other in self._kept_by_variable.items() if other == kept), "")
         upload = b""
         if not name:
-            unused_names = (name for name in _VARIABLES if name not in self._kept_by_variable)
-            name = next(unused_names, "") or next(iter(self._kept_by_variable))
+            name = self._choose_variable()
             known = tuple(sorted(self._kept_by_variable.items())) if self._packs else None
             upload = _compose_upload(name, kept, known, bulk=self._bulk)
         self._kept_by_variable.pop(name, None)
@@ -48,6 +48,14 @@ class ProgramCache:
     def format_guard(self, name: str) -> str:
         """The line that ends a program, with status 1 and without output, unless the variable has the expected text."""
         return f"{_test_digest(name, self._kept_by_variable[name])} || exit 1\n"
+
+    def _choose_variable(self) -> str:
+        """An unused variable, or the least recently used. The longest text stays, because it costs most to upload."""
+        for name in _VARIABLES:
+            if name not in self._kept_by_variable:
+                return name
+        longest = max(reversed(self._kept_by_variable), key=lambda name: len(self._kept_by_variable[name].text))
+        return next(name for name in self._kept_by_variable if name != longest)
 
 
 @lru_cache(maxsize=16)

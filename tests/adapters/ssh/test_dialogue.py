@@ -18,7 +18,7 @@ from bot.probes import load_default_visit
 from tests.adapters.ssh.login_shells import EACH_LOGIN_SHELL
 from tests.shells import EACH_SYSTEM, SHELLS, SYSTEMS
 
-PROGRAM_PARTS = {letter: f'echo "$of it\'s {letter}"\n: ' + "'x' " * 1000 for letter in "abcd"}
+PROGRAM_PARTS = {letter: f'echo "$of it\'s {letter}"\n: ' + "'x' " * 1000 for letter in "abcde"}
 
 
 class OpenShell:
@@ -53,14 +53,14 @@ async def open_shell(command: str, *environment: str, packs: bool = False) -> As
 
 
 @pytest.mark.parametrize("words", EACH_LOGIN_SHELL)
-async def test_shell_caches_the_three_most_recently_used_program_parts(words: str) -> None:
+async def test_shell_caches_the_four_most_recently_used_program_parts(words: str) -> None:
     async with open_shell(words) as shell:
         uploads = ""
-        for index, letter in enumerate("aabacadab"):
+        for index, letter in enumerate("aabacadaeacb"):
             stdout, status, was_uploaded = await shell.ask(f"of={index}\n{CACHE_MARKER}{PROGRAM_PARTS[letter]}")
             assert (stdout, status) == (f"{index} it's {letter}\n".encode(), 0), words
             uploads += letter if was_uploaded else "-"
-        assert uploads == "a-b-c-d-b", words
+        assert uploads == "a-b-c-d-e--b", words
         assert await shell.ask('echo "${of-unset}"') == (b"unset\n", 0, False)
 
 
@@ -152,6 +152,15 @@ async def test_the_rest_is_sent_at_once_if_steps_are_slow(tmp_path, monkeypatch)
     async with open_shell("sh", fake_tcp_memory(tmp_path, 2_816), packs=True) as shell:
         await echo(shell, make_text(0, 100))
         assert shell.largest_write > 4_000
+
+
+async def test_short_programs_do_not_replace_the_longest() -> None:
+    longest = make_text(0, 1_000)
+    async with open_shell("sh", packs=True) as shell:
+        await echo(shell, longest)
+        for seed in range(1, 10):
+            await echo(shell, make_text(seed, 100))
+        assert await echo(shell, longest) < 500
 
 
 async def test_a_program_cannot_alter_what_the_shell_keeps() -> None:
