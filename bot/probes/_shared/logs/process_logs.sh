@@ -1,4 +1,4 @@
-# Defines print_process_logs, which prints every log that one process writes to. Call prepare_logs first.
+# Functions that find the logs that one process writes to. Call prepare_logs first.
 # shellcheck disable=SC2154 # the shared functions set variables
 
 # Prints a process's journal entries of the last day.
@@ -55,11 +55,4 @@ list_syslog_files() {
 print_shared_logs() {
   list_syslog_files | print_logs syslog "$MAX_SYSLOG_BYTES"
   print_process_journal "$1"
-} 2>/dev/null </dev/null
-
-# Prints all logs of a process.
-# Arguments: pid.
-print_process_logs() {
-  print_shared_logs "$1"
-  list_process_logs "$1" | print_logs log "$MAX_LOG_BYTES"
 } 2>/dev/null </dev/null

@@ -69,7 +69,7 @@ LOG_FUNCTIONS = (
 """Shell functions that read given files, a process's open files and the journal. Call `prepare_logs` first."""
 FIND_CONTAINER_ID = read_script(__name__, "find_container_id.awk")
 PROCESS_LOGS = read_script(__name__, "process_logs.sh", FIND_CONTAINER_ID=FIND_CONTAINER_ID, MAX_SYSLOG_BYTES=1_000_000)
-"""The shell function `print_process_logs`. It needs `LOG_FUNCTIONS`."""
+"""Shell functions that find the logs of one process. They need `LOG_FUNCTIONS`."""
 
 LOG_VALUES = read_script(__name__, "values.awk", QUOTE=QUOTED_LINE_KEYWORD)
 """awk functions that validate addresses and print quoted lines."""
