@@ -106,6 +106,35 @@ def test_a_read_by_another_user_does_not_replace_the_search() -> None:
     assert list_results(output) == list_results(search_output)
 
 
+@pytest.mark.parametrize("shell", EACH_SYSTEM)
+def test_another_file_at_the_same_path_in_a_sandbox_does_not_replace_the_search(shell) -> None:
+    setup = f"""write_log 4242 /srv/private.log started; write_log 4242 /var/log/shop.log
+        start_process 0 shop "{SANDBOX}; ctypes.CDLL(None).prctl(4, 1)"
+        nsenter -t $pid -m mount --bind /srv/private.log /var/log/shop.log"""
+    output, _, _ = read_logs(shell, FOR_SERVERS, setup)
+    assert "error /var/log/shop.log 1 " in output
+
+
+def test_searches_leave_room_for_the_records_of_other_probes() -> None:
+    output, reads, _ = read_logs("dash", FOR_KEEPALIVED, f"{VRRP_SYSLOG}; export CARRY=$(seq 10000)")
+    assert reads == {"syslog": 2}
+    assert "error /var/log/syslog 1 " in output
+
+
+@pytest.mark.needs("keepalived")
+def test_the_console_of_a_real_keepalived_is_read_once() -> None:
+    setup = """
+        ip link add eth0 up type veth peer name eth1; ip link set eth1 up; ip address add 10.0.0.1/24 dev eth0
+        printf '%s\\n' 'vrrp_instance web {' 'interface eth0' 'virtual_router_id 1' 'virtual_ipaddress {' \\
+            10.0.0.9 '}' '}' >/run/keepalived.conf
+        keepalived --dont-fork --log-console --no-syslog --vrrp -f /run/keepalived.conf >>/var/log/vrrp.log 2>&1 &
+        timeout 60 sh -c 'until grep -q "MASTER STATE" /var/log/vrrp.log; do sleep 0.2; done'
+        pid=$(pgrep keepalived)"""
+    output, reads, _ = read_logs("dash", FOR_KEEPALIVED, setup)
+    assert "Entering MASTER STATE" in output
+    assert reads == {"vrrp.log": 1}
+
+
 def test_a_failed_read_does_not_replace_the_search() -> None:
     setup = """
         write_log 0 /var/log/shop.log; start_process 0 shop pass

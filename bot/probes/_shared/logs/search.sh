@@ -36,9 +36,11 @@ is_reusable() {
   [ "$1" = "$reader_uid" ] || return
   case $3 in "${reader_base%/}"/*) ;; *) return 1 ;; esac
   if [ "$2" = "$reader_pid" ] || have_same_files "$2" "$reader_pid"; then return 0; fi
-  # A sandboxed service has its own mounts, but shares the host's log directory.
-  case $3 in "$system_logs"/*) ;; *) return 1 ;; esac
-  [ "$reader_pid" = 0 ] && [ "$1" != "$NOBODY" ] && [ "/proc/$2/root" -ef / ]
+  # A sandboxed service has its own mounts, but usually shares the host's logs.
+  [ "$reader_pid" = 0 ] && [ "$1" != "$NOBODY" ] && [ "/proc/$2/root" -ef / ] || return
+  unescape_path "$3"
+  # This opens nothing, but it waits for a file system that has stopped responding.
+  timeout "$MAX_LISTING_SECONDS" test "/proc/$2/root$path" -ef "$path"
 }
 
 # Sets $cached_paths and $cached_rows to the part of $cached_searches that the current reader can use.
