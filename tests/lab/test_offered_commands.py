@@ -26,6 +26,8 @@ pytestmark = [pytest.mark.needs("fleet:ipvs", "fleet:kernel"), pytest.mark.async
 
 EXPECTED = yaml.safe_load(Path(__file__).with_name("offered_commands.yaml").read_text())
 EMPTY_ANSWER = re.compile(r"\S+ nothing in ")
+MOMENTARY_FILTER = re.compile(r" connections .*\b(retransmissions|send_q)!=0")
+MAX_SAMPLES = 30
 SERVICES_WITHOUT_LOG = {"hoard"}
 WITHOUT_SLOW_MARKER = {"dead-resolver", "ephemeral-ports-gone", "no-default-route", "softnet-drops"}
 
@@ -78,6 +80,15 @@ async def run_command(session: LabSession, fleet: Fleet, text: str) -> str:
     return describe.format_document(report, describe.list_sections(report))
 
 
+async def sample_command(session: LabSession, fleet: Fleet, text: str) -> str:
+    """The lab's clients reconnect when a connection hangs, so at many moments none is retransmitting or sending."""
+    for _ in range(MAX_SAMPLES if MOMENTARY_FILTER.search(text) else 1):
+        answer = await run_command(session, fleet, text)
+        if not EMPTY_ANSWER.match(answer):
+            break
+    return answer
+
+
 @pytest.mark.parametrize(("fleet", "fault"), list(list_cases()), indirect=["fleet"], scope="module")
 async def test_each_offered_command_shows_what_was_mentioned(fleet: Fleet, fault: str, tmp_path: Path) -> None:
     limits = "/etc/netdiag/limits"
@@ -86,7 +97,10 @@ async def test_each_offered_command_shows_what_was_mentioned(fleet: Fleet, fault
         request = RunRequest(ALICE, injected.host, with_leads=True)
         report = await session.app.operations.diagnose(request, lambda _: None)
         commands = list_commands(report)
-        answers = {text: await run_command(session, fleet, text) for text in commands}
+        answers = {}
+        for text, is_ongoing in commands.items():
+            run = sample_command if is_ongoing else run_command
+            answers[text] = await run(session, fleet, text)
     assert [text for text, answer in answers.items() if commands[text] and EMPTY_ANSWER.match(answer)] == []
     for command, pattern in EXPECTED[fault].items():
         matching_answers = [answer for text, answer in answers.items() if re.fullmatch(command, text)]
