@@ -10,6 +10,11 @@ has_record() {
   return 1
 }
 
+# Succeeds if at most a quarter of the room for records is used. Optional records must not displace necessary ones.
+has_room_for_records() {
+  [ "${#CARRY}" -le 16000 ]
+}
+
 # Runs a command for each record that begins with the key, with the remaining fields as its arguments. Globbing is off
 # during the command, and on afterwards.
 # Arguments: key, command.

@@ -16,6 +16,7 @@ from bot.core.visit.probe import (
     Probe,
     Reading,
 )
+from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._shared.logs import require_logs
@@ -115,6 +116,7 @@ SCRIPT = (
     LOG_FUNCTIONS
     + SEARCH_PROGRAMS
     + CACHE_SEARCHES
+    + RECORD_FUNCTIONS
     + read_script(
         __name__,
         "read_log.sh",
@@ -122,7 +124,6 @@ SCRIPT = (
         PRINT_LINES=PRINT_LINES,
         PRINT_NAME=PRINT_NAME,
         MAX_OTHER_PROCESSES=8,
-        MAX_OTHER_RECORD_BYTES=16_000,
         MAX_FILE_BYTES=400_000,
     )
 )

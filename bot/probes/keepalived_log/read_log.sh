@@ -155,7 +155,6 @@ echo "now $log_clock"
 pause_log=messages pause_log_text=''
 [ -e "$system_logs/messages" ] || pause_log=syslog
 cache_searches print_events
-# Other probes depend on their records, and these only save a read.
-[ "${#CARRY}" -le "$MAX_OTHER_RECORD_BYTES" ] || exit 0
+has_room_for_records || exit 0
 IFS=$LINE_BREAK
 for cached_search in $cached_searches; do printf 'searched-log %s\n' "$cached_search" >&4; done
