@@ -248,6 +248,35 @@ def test_a_log_inside_a_container_is_read_as_nobody(host: LogHost) -> None:
     assert "unread unreadable 1 /proc/PID/root/app/private" in output
 
 
+OPEN_IN_SANDBOX = """
+import ctypes, subprocess
+libc = ctypes.CDLL(None)
+assert libc.unshare(0x20000) == 0
+subprocess.run('{mount}', shell=True, check=True)
+os.setgid(4242); os.setuid(4242); libc.prctl(4, 1)
+log = open('/var/log/shop/a.log', 'a')"""
+
+
+@pytest.mark.parametrize(
+    ("mount", "has_own_log"),
+    [
+        ("mount --bind /srv/log /var/log", True),
+        ("mount --bind /srv/log/shop /var/log/shop", True),
+        ("mount --bind /srv/log/shop/a.log /var/log/shop/a.log", True),
+        ("mount --bind /var/log/idle /var/log/shop", True),
+        ("mount --bind /var/log/shop /var/log/shop", False),
+        ("mount -t tmpfs tmpfs /srv", False),
+    ],
+)
+def test_a_log_that_a_sandbox_has_at_the_path_of_the_hosts_is_read_too(host: LogHost, mount, has_own_log) -> None:
+    setup = f"""
+        for directory in /var/log/shop /var/log/idle /srv/log/shop; do write_log 4242 $directory/a.log; done
+        start_process 0 shop "{OPEN_IN_SANDBOX.format(mount=mount)}" """
+    logs = list_logs(re.sub(r"/proc/\d+/", "/proc/PID/", host.run(setup, READ_RECENT_LOGS)))
+    own_logs = ["/proc/PID/root/var/log/shop/a.log"] if has_own_log else []
+    assert logs == [*own_logs, "/var/log/idle/a.log", "/var/log/shop/a.log"]
+
+
 def test_privileges_are_dropped_once_for_all_logs_of_an_owner() -> None:
     setup = """
         install -d -o 4242 /var/log/{a,b,c/d}; for log in a/1 b/1 c/d/1 e/1 f; do write_log 4242 /var/log/$log; done

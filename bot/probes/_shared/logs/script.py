@@ -63,7 +63,8 @@ LOG_FUNCTIONS = (
         __name__,
         "find_open_files.sh",
         MAX_OPEN_LOGS=100,
-        SELECT_DESCRIPTORS=read_script(__name__, "select_descriptors.awk", MAX_LOGS=MAX_LOGS),
+        SELECT_DESCRIPTORS=read_script(__name__, "mounts.awk", MAX_MOUNTS=100_000)
+        + read_script(__name__, "select_descriptors.awk", MAX_LOGS=MAX_LOGS),
     )
 )
 """Shell functions that read given files, a process's open files and the journal. Call `prepare_logs` first."""

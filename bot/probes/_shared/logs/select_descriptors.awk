@@ -1,17 +1,22 @@
 # Prints "listed|other:/proc/PID/fd/N" for each descriptor in the output of `ls -l` that may be a log.
 #
-# "listed" means that its path is below one of the lines of LISTED_DIRECTORIES in the environment.
+# "listed" means that it is below one of the lines of LISTED_DIRECTORIES in the environment. It follows `mounts.awk`.
+
+# Returns a number from the fdinfo of a descriptor, or "".
+function read_fdinfo(link, key,   file, line, field, value) {
+  file = link
+  sub(/\/fd\//, "/fdinfo/", file)
+  while (value == "" && (getline line <file) > 0) {
+    if (split(line, field) == 2 && field[1] == key ":") value = field[2]
+  }
+  close(file)
+  return value
+}
 
 # Returns whether a descriptor is written like a log. A database opens its files for reading too, and does not append.
-function is_written_like_a_log(link, mode,   info, line, flags) {
+function is_written_like_a_log(link, mode) {
   if (mode ~ /^l-w/ || link ~ /\/[12]$/) return 1
-  info = link
-  sub(/\/fd\//, "/fdinfo/", info)
-  while (flags == "" && (getline line <info) > 0) {
-    if (line ~ /^flags:/) flags = line
-  }
-  close(info)
-  return flags ~ /[2367][0-7][0-7][0-7]$/ # O_APPEND is 02000
+  return read_fdinfo(link, "flags") ~ /[2367][0-7][0-7][0-7]$/ # O_APPEND is 02000
 }
 
 # Returns whether a path is that of a well-known kind of data, which is also appended to.
@@ -38,7 +43,8 @@ BEGIN { listed_count = split(ENVIRON["LISTED_DIRECTORIES"], listed, "\n") }
   if (link !~ /^\/proc\/[0-9]+\/fd\/[0-9]+$/ || !is_written_like_a_log(link, $1)) next
   split(link, part, "/")
   pid = part[3]
-  if (per_process[pid, is_listed(target)]++ < MAX_LOGS) print (is_listed(target) ? "listed:" : "other:") link
+  kind = is_listed(target) && !is_mounted_over(pid, read_fdinfo(link, "mnt_id"), target) ? "listed" : "other"
+  if (per_process[pid, kind]++ < MAX_LOGS) print kind ":" link
 }
 END {
   if (!NR) print "ls could not list the descriptors" >"/dev/stderr"
