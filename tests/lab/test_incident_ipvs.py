@@ -146,10 +146,11 @@ async def test_prune_is_proposed_only_if_the_service_has_another_real_server(
             {"hello", "OSError"},
             {"hello", "TimeoutError", "OSError"},
         )
-        assert await count_responses(ipvs_lab, 444) == {"ConnectionRefusedError": 8}
         for _ in range(30):
+            # IPVS keeps a refused connection for only 10 s, and a diagnosis on a busy machine can start later.
+            assert await count_responses(ipvs_lab, 444) == {"ConnectionRefusedError": 8}
             report = await netdiag.diagnose("lb-1", "ipvs")
-            if any(finding.id == "ipvs-blackhole-real-server" for finding in report.findings):
+            if {"ipvs-blackhole-real-server", "ipvs-real-server-refuses"} <= {each.id for each in report.findings}:
                 break
         assert {(finding.id, finding.scope["real_server"]) for finding in report.findings} == {
             ("ipvs-blackhole-real-server", dead_server),
