@@ -58,6 +58,18 @@ CASES = {
         """write_log 0 /var/log/syslog 'lb shop[7]: too many connections'
         start_process 4242 cart pass; first=$pid; start_process 4242 shop pass; pid="$first $pid" """,
     ),
+    "two servers in one file": (
+        FOR_SERVERS,
+        """write_log 4242 /var/log/a.log
+        for name in cart shop; do first=$pid; start_process 4242 $name "log = open('/var/log/a.log', 'a')"; done
+        pid="$first $pid" """,
+    ),
+    "two servers in one file of a container": (
+        FOR_SERVERS,
+        """write_log 0 /srv/root/a.log; chmod 644 /srv/root/a.log
+        for _ in 1 2; do first=$pid; start_process 0 shop "os.chroot('/srv/root'); log = open('/a.log', 'a')"; done
+        pid="$first $pid" """,
+    ),
     "keepalived in syslog": (FOR_KEEPALIVED, VRRP_SYSLOG),
     "keepalived's console": (
         FOR_KEEPALIVED,
@@ -97,6 +109,42 @@ def test_the_search_reports_the_same_errors(shell, case) -> None:
     output, _, search_output = read_logs(shell, *CASES[case])
     assert len(list_results(search_output)) == 2
     assert list_results(output) == list_results(search_output)
+
+
+@pytest.mark.parametrize("shell", EACH_SYSTEM)
+def test_each_server_gets_the_newest_error_of_its_own_files(shell) -> None:
+    setup = """
+        write_log 4242 /srv/shared.log
+        printf '%(%F %T)T connection refused\\n' $((EPOCHSECONDS - 100)) >/srv/shared.log
+        write_log 4242 /srv/newer.log; write_log 4242 /srv/quiet.log started; echo 'allow log-lines' >/run/limits
+        for names in 'shared newer' 'shared quiet' quiet; do
+          start_process 4242 shop "logs = [open(f'/srv/{name}.log', 'a') for name in '$names'.split()]"
+          pids="$pids $pid"
+        done
+        pid=$pids"""
+    output, reads, _ = read_logs(shell, FOR_SERVERS, setup)
+    first, second, third = output.split("in 1\n")[1:]
+    assert re.fullmatch(r"quoted-line /srv/newer.log .*\nsays \d+ too many connections\n", first)
+    assert re.fullmatch(r"quoted-line /srv/shared.log .*\nsays \d+ Connection refused\n", second)
+    assert "says" not in third
+    assert shell != "dash" or reads == {"shared.log": 1, "newer.log": 1, "quiet.log": 1}
+
+
+def test_the_same_path_in_two_containers_is_read_for_each_server() -> None:
+    setup = """
+        write_log 0 /srv/a/a.log; write_log 0 /srv/b/a.log 'connection refused'; chmod 644 /srv/?/a.log
+        for root in a b; do first=$pid; start_process 0 shop "os.chroot('/srv/$root'); log = open('/a.log', 'a')"; done
+        pid="$first $pid" """
+    output, _, _ = read_logs("dash", FOR_SERVERS, setup)
+    assert re.findall(r"says \d+ (.*)", output) == ["too many connections", "Connection refused"]
+
+
+def test_a_file_that_could_not_be_read_for_one_server_is_read_for_the_next() -> None:
+    setup = """
+        write_log 0 /var/log/shop.log; start_process 0 shop pass; first=$pid; start_process 0 shop pass
+        pid="$first $pid"; sed -i '2a ! mkdir /run/reads/failed || exit 1' /run/bin/tail"""
+    output, _, _ = read_logs("dash", FOR_SERVERS, setup)
+    assert output.count("unread unreadable 1 /var/log/shop.log") == output.count("\nsays ") == 1
 
 
 def test_a_read_by_another_user_does_not_replace_the_search() -> None:

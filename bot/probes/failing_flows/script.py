@@ -1,6 +1,7 @@
 """Builds the shell program of the `failing_flows` probe: `GATHER` selects the namespaces, and `SCRIPT` reads them."""
 
 from bot.core.visit.probe import Gather
+from bot.core.visit.quotes import QUOTED_LINE_KEYWORD
 from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.probes._shared.conntrack import LIST_CONNTRACK
@@ -31,7 +32,12 @@ READ_LOGS = (
     + CACHE_SEARCHES
     + PROCESS_LOGS
     + RECORD_FUNCTIONS
-    + read_script(__name__, "read_logs.sh", LAST_MESSAGES=LAST_MESSAGES)
+    + read_script(
+        __name__,
+        "read_logs.sh",
+        LAST_MESSAGES=LAST_MESSAGES,
+        NEWEST_MESSAGE=read_script(__name__, "newest_message.awk", QUOTE=QUOTED_LINE_KEYWORD),
+    )
 )
 FLOW_FUNCTIONS = (
     require_tools("ss", "awk", "ip")
