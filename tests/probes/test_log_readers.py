@@ -277,6 +277,16 @@ def test_a_log_that_a_sandbox_has_at_the_path_of_the_hosts_is_read_too(host: Log
     assert logs == [*own_logs, "/var/log/idle/a.log", "/var/log/shop/a.log"]
 
 
+def test_past_the_limit_of_mounts_a_sandboxs_log_is_still_read(host: LogHost) -> None:
+    setup = f"""
+        for directory in /var/log/shop /srv/log/shop; do write_log 4242 $directory/a.log; done
+        start_process 0 shop "{OPEN_IN_SANDBOX.format(mount="mount --bind /srv/log /var/log")}" """
+    script, replacements = re.subn("MAX_MOUNTS = 100000", "MAX_MOUNTS = 1", READ_RECENT_LOGS)
+    assert replacements == 1
+    logs = list_logs(re.sub(r"/proc/\d+/", "/proc/PID/", host.run(setup, script)))
+    assert logs == ["/proc/PID/root/var/log/shop/a.log", "/var/log/shop/a.log"]
+
+
 def test_privileges_are_dropped_once_for_all_logs_of_an_owner() -> None:
     setup = """
         install -d -o 4242 /var/log/{a,b,c/d}; for log in a/1 b/1 c/d/1 e/1 f; do write_log 4242 /var/log/$log; done
