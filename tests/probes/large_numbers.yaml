@@ -300,7 +300,19 @@
     error /a 1 1 1 too many connections
     error /a 1 600 600 node: connect ECONNREFUSED (10.0.0.9:5432)
     logged /a 1 too many connections
-- {program: function identify(, vars: {pid: <N>}, input: "R reader log 0 0 / file:0:./a\nT\nT log 0 9999 ./a\n*<N> too many connections\nT end", output: says <N> too many connections}
+- program: function identify(
+  input: "R reader log <N> <N+5> / file:0:./a\nT\nT log 0 9999 ./a\n*<N> too many connections\nT end"
+  output: "log <N> <N+5> /a 0\nsays too many connections"
+- program: function consider(
+  input: |
+    log <N> 0 /a <N>
+    says Connection refused
+    log <N> 0 /b 9
+    says too many connections
+    file <N> 1 0 / 0 /b
+    file <N> 1 0 / 0 /a
+    server <N> <N+5>
+  output: "in <N>\nsays <N+5> too many connections"
 - {program: 'newest[entry]', vars: {entries: " a "}, input: "2147483646 a/1\n4294967294 a/<N>", output: 4294967294 /etc/a/<N>}
 
 # The configuration and the DNS servers of a path
