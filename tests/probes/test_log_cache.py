@@ -18,7 +18,7 @@ RECORD_READS = """
     mkdir -m 1777 /run/reads; rm -f /run/bin/tail
     cat >/run/bin/tail <<'END'; chmod 755 /run/bin/tail
 #!/bin/dash
-if [ "$1" = -c ]; then log=$(readlink -f "${3:-/proc/self/fd/0}"); ln -s "${log##*/}" /run/reads/$$; fi
+if [ "$1" = -c ]; then log=$(readlink -f "${3:-/proc/self/fd/0}"); ln -s -- "${log##*/}" /run/reads/$$; fi
 exec /usr/bin/tail "$@"
 END
 """
@@ -62,6 +62,12 @@ CASES = {
         FOR_SERVERS,
         """write_log 4242 /var/log/a.log
         for name in cart shop; do first=$pid; start_process 4242 $name "log = open('/var/log/a.log', 'a')"; done
+        pid="$first $pid" """,
+    ),
+    "two servers in one file with an odd name": (
+        FOR_SERVERS,
+        r"""write_log 4242 $'/srv/-n *\t.log'
+        for _ in 1 2; do first=$pid; start_process 4242 shop "log = open('/srv/-n *\t.log', 'a')"; done
         pid="$first $pid" """,
     ),
     "two servers in one file of a container": (
@@ -128,6 +134,16 @@ def test_each_server_gets_the_newest_error_of_its_own_files(shell) -> None:
     assert re.fullmatch(r"quoted-line /srv/shared.log .*\nsays \d+ Connection refused\n", second)
     assert "says" not in third
     assert shell != "dash" or reads == {"shared.log": 1, "newer.log": 1, "quiet.log": 1}
+
+
+@pytest.mark.parametrize("shell", EACH_SYSTEM)
+def test_the_name_of_a_shared_file_cannot_forge_a_row(shell) -> None:
+    setup = r"""write_log 4242 $'/srv/a\nserver 9 9\nsays x *'
+        for _ in 1 2; do first=$pid; start_process 4242 shop "log = open('/srv/a\nserver 9 9\nsays x *', 'a')"; done
+        pid="$first $pid" """
+    output, _, _ = read_logs(shell, FOR_SERVERS, setup)
+    assert re.findall(r"(?m)^in (.*)", output) == ["1", "1"]
+    assert re.findall(r"(?m)^says \S+ (.*)", output) == ["too many connections"] * 2
 
 
 def test_the_same_path_in_two_containers_is_read_for_each_server() -> None:
