@@ -31,8 +31,8 @@ REQUESTER = "alice"
 APPROVER = "bob"
 CHANNEL = "#netops"
 SWEEP_CHANNEL = "#netdiag-audit"
-TARGET_LOAD_AVERAGE = 9
-"""Processes that compete for the processors, at least."""
+BUSY_LOOPS = 8
+"""A fixed number, because the load average still includes the previous benchmark after it has ended."""
 TIMEOUT = 300.0
 """Seconds to wait for anything."""
 EXIT_GRACE_SECONDS = 3.0
@@ -173,9 +173,9 @@ def _raised_priority() -> Iterator[None]:
 
 @contextmanager
 def _keep_busy() -> Iterator[None]:
-    """Start busy loops until the load average would reach its target."""
+    """Run busy loops that compete with the bot for the CPU."""
     with ExitStack() as stack:
-        for _ in range(TARGET_LOAD_AVERAGE - int(os.getloadavg()[0])):
+        for _ in range(BUSY_LOOPS):
             stack.enter_context(_terminate_on_exit(subprocess.Popen([sys.executable, "-c", "while True: pass"])))
         yield
 
