@@ -72,6 +72,13 @@ async def list_failovers(fleet: Fleet) -> list[str]:
     return [line for host in ("gw-1", "gw-2") for line in (await fleet.sh(host, grep_command)).splitlines()]
 
 
+async def describe_takeover(fleet: Fleet, pid: int, delay_before: float) -> str:
+    """Return what distinguishes a starved master from lost advertisements. The logs disappear with the hosts."""
+    delay = await read_run_delay(fleet, pid) - delay_before
+    logs = [await fleet.sh(host, "hostname; tail /var/log/syslog") for host in ("gw-1", "gw-2")]
+    return "\n".join([f"keepalived on gw-1 has waited {delay:.1f} s for a CPU since the fix", *logs])
+
+
 @module_event_loop
 @pytest.mark.incident
 async def test_cpu_starved_master_is_detected_made_realtime_and_verified(here: LabApp) -> None:
@@ -110,7 +117,7 @@ async def test_cpu_starved_master_is_detected_made_realtime_and_verified(here: L
     failovers_before = await list_failovers(fleet)
 
     async def three_bursts_passed() -> bool:
-        assert await list_masters(fleet) == {"gw-1"}
+        assert await list_masters(fleet) == {"gw-1"}, await describe_takeover(fleet, pid, delay_before)
         return await count_throttled_periods(fleet) >= throttled_before + 12
 
     assert await wait_until(three_bursts_passed, every=2)
