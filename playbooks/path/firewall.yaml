@@ -228,7 +228,11 @@ findings:
     manual_steps:
       - text: Route both directions through the same firewall, by correcting the route on the server or on the client
       - text: If the asymmetry is intended, accept this traffic in both directions with rules that do not test its state
-    notes: ["Asymmetric routing is not reported as long as the firewalls on both paths accept the packets."]
+    notes:
+      - Asymmetric routing is not reported as long as the firewalls on both paths accept the packets.
+      - >-
+        A stateful firewall on the return path is only named if its conntrack table can be read, and has neither an
+        unfinished handshake of the client nor, for UDP, any of its flows.
     sources: [iptables-extensions(8), "https://conntrack-tools.netfilter.org/manual.html"]
 
   - id: path-tracking-full

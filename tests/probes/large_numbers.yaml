@@ -20,6 +20,10 @@
 - {program: '!started++', input: "\tcomment \"<N>\nunread <N>\"", output: "comment \"<N> unread <N>\""}
 - {program: '"espinudp"', vars: {most: 9}, input: "src a dst b\\ reqid <N> encap type espinudp sport 1 dport 4500 addr c", output: esp b 4500}
 - {program: 'print "gateway", gateways', vars: {table: input}, input: "eth0 00000000 0100000A 0003 0 <N> 0 00000000", output: gateway 0100000A eth0}
+- program: function reply_destination
+  vars: {client: 10.0.0.2, protocol: tcp}
+  input: tcp 6 59 SYN_RECV src=10.0.0.2 dst=10.0.1.2 packets=<N> src=10.0.1.2 dst=10.0.0.2 packets=<N+5>
+  output: found
 
 # Uploads
 - {program: 'NR <= known', vars: {known: 1}, input: "a <N>\n@1 1\n@@@<N>", output: "a <N>\n@<N>"}

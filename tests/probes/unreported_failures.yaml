@@ -4,6 +4,7 @@
 # Another tool or file gives the same facts.
 fallbacks:
   "all_conntrack conntrack": /proc/net/nf_conntrack is read instead
+  "flow_conntrack conntrack": /proc/net/nf_conntrack is read instead
   "flow_seen conntrack": /proc/net/nf_conntrack is read instead
   "* ip*tables-nft-save": nft lists the same tables
   "all_[cqs]* find": ls lists the descriptors instead

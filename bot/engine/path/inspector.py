@@ -34,11 +34,11 @@ from bot.probes.container_engine.facts import ContainerEngineFacts
 from bot.probes.flow_arp import FlowArpFacts
 from bot.probes.flow_attempts import BURST_SIZE, FlowAttemptsFacts
 from bot.probes.flow_config import FlowConfigFacts
+from bot.probes.flow_conntrack import FlowConntrackFacts
 from bot.probes.flow_dns import FlowDnsFacts
 from bot.probes.flow_filter import FlowFilterFacts, evaluate_for, subtract_counters
 from bot.probes.flow_route import FlowRouteFacts
 from bot.probes.flow_routing import FlowRoutingFacts
-from bot.probes.flow_seen import FlowSeenFacts
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance
 from bot.probes.listen_queues import EVERY_LISTENER, Listener, ListenFacts
 from bot.probes.tcp_ext import TcpExtFacts
@@ -116,9 +116,9 @@ class HopInspector:
         facts = read_facts(await self._visit(namespace, flow, ["flow_filter"]), "flow_filter")
         return facts if isinstance(facts, FlowFilterFacts) else None
 
-    async def read_entries(self, namespace: NamespaceRef, flow: Flow) -> FlowSeenFacts | None:
-        facts = read_facts(await self._visit(namespace, flow, ["flow_seen"]), "flow_seen")
-        return facts if isinstance(facts, FlowSeenFacts) else None
+    async def read_conntrack(self, namespace: NamespaceRef, replies: Flow) -> FlowConntrackFacts | None:
+        facts = read_facts(await self._visit(namespace, replies, ["flow_conntrack"]), "flow_conntrack")
+        return facts if isinstance(facts, FlowConntrackFacts) else None
 
     async def read_vrrp(self, host: str) -> Sequence[VrrpInstance]:
         if host in self.failures:

@@ -5,7 +5,6 @@ from dataclasses import replace
 from itertools import pairwise
 
 from bot.core.flow.kinds import DefectKind
-from bot.core.path.flow import Flow
 from bot.core.report.report import Role
 from bot.core.text import format_first_names
 from bot.engine.path.addresses import OwnerSearch
@@ -56,20 +55,27 @@ async def trace_replies(
 async def _check_reply_router(inspector: HopInspector, hop: InspectedHop, steps: Sequence[RouteStep]) -> InspectedHop:
     """A router that only the replies pass has no conntrack entry for them, unless conntrackd has copied one."""
     step, request = hop.step, steps[-1].flow
-    # After a gap, the requests may have passed this router too.
     if step.role is not Role.ROUTER or any(other.namespace == step.namespace for other in steps):
         return hop
     rules = await inspector.read_firewall(step.namespace, replace(step.flow, port=request.port, is_reply=True))
     if rules is None or rules.one_way_denial is None:
         return hop
-    if not rules.denies_established:
-        request_flow = Flow(request.to, request.port, request.protocol, request.source, pid=step.namespace.pid)
-        seen = await inspector.read_entries(step.namespace, request_flow)
-        if seen is None or seen.why_untracked or any(entry.source == request.source for entry in seen.tracked):
-            return hop
+    if rules.denies_established:
+        # Such a firewall may not track connections at all, so only the routes can show that the requests avoid it.
+        is_one_way = _is_fully_traced(steps)
+    else:
+        conntrack = await inspector.read_conntrack(step.namespace, step.flow)
+        is_one_way = conntrack is not None and not conntrack.has_requests
+    if not is_one_way:
+        return hop
     routers = [other.namespace.name for other in steps if other.role is Role.ROUTER]
     other_path = f"pass {format_first_names(routers, 3)}" if routers else "take another path"
     return _add_defect(inspector, hop, DefectKind.ONLY_REPLIES, rules.one_way_denial, other_path)
+
+
+def _is_fully_traced(steps: Sequence[RouteStep]) -> bool:
+    """Whether every hop of the requests is known. The first hop after a gap has no ingress interface."""
+    return steps[0].role is Role.CLIENT and all(step.flow.card for step in steps[1:])
 
 
 def _is_bypassed(step: RouteStep, steps: Sequence[RouteStep], reply_steps: Sequence[RouteStep]) -> bool:

@@ -1,8 +1,13 @@
 """On real kernels, a firewall that sees only one direction of a connection is named."""
 
+import socket
+
 import pytest
 
 from bot.core.hosts.host import Host
+from bot.core.path.answer import PathReport
+from bot.core.path.question import ObservedFlow, PathQuestion
+from bot.core.people import Actor
 from tests.engine.path.network import HOSTS, Network, network
 from tests.engine.path.scenarios import get_host_and_cause
 
@@ -45,6 +50,47 @@ async def test_a_stateful_firewall_on_either_path_is_the_cause(firewall: str, mo
         symmetric = await net.trace(SERVER)
     assert get_host_and_cause(broken) == (firewall, "path-firewall-asymmetric"), broken.summary
     assert (stateless.status, symmetric.status) == ("ok", "ok")
+
+
+def publish(host: str) -> str:
+    return f"{host}: iptables-legacy -t nat -A PREROUTING -d 10.66.3.9 -p tcp --dport 80 -j DNAT --to {SERVER}"
+
+
+async def trace_half_open(net: Network, destination: tuple[str, int]) -> PathReport:
+    """Start at the server, as a diagnosis does for half-open connections. The requests' path is then unknown."""
+    with net.open_socket("client", socket.SOCK_STREAM) as client:
+        client.setblocking(False)
+        client.connect_ex(destination)
+        observed = ObservedFlow("half-open", "inbound", "10.66.1.2", netns="", pid=0)
+        question = PathQuestion("server", "10.66.3.2", 8080, attempts=0, observed=observed)
+        return await net.service().trace(
+            question, Actor("terminal", "root", "root"), lambda _: None, may_leave=lambda: False
+        )
+
+
+@pytest.mark.parametrize(
+    ("steps", "destination"),
+    [
+        pytest.param([f"router: {STATEFUL}", publish("router")], ("10.66.3.9", 80), id="DNAT on the firewall"),
+        pytest.param([f"router: {STATEFUL}", publish("node")], ("10.66.3.9", 80), id="DNAT behind the firewall"),
+        pytest.param(["router: iptables-legacy -A FORWARD -i wan -j DROP"], ("10.66.3.2", 8080), id="stateless"),
+    ],
+)
+async def test_a_firewall_that_the_requests_pass_is_not_blamed_for_asymmetric_routing(steps, destination) -> None:
+    async with network() as net:
+        for step in [*steps, "client: iptables-legacy -A INPUT -p tcp -j DROP"]:
+            net.run(*step.split(": "))
+        report = await trace_half_open(net, destination)
+    assert report.status != "ok"
+    assert "asymmetric" not in report.model_dump_json(exclude={"hops"}), report.summary
+
+
+async def test_half_open_connections_lead_to_a_firewall_that_sees_only_the_replies(monkeypatch) -> None:
+    async with network() as net:
+        add_second_router(net, monkeypatch)
+        net.run("second", STATEFUL)
+        report = await trace_half_open(net, ("10.66.3.2", 8080))
+    assert get_host_and_cause(report) == ("second", "path-firewall-asymmetric"), report.summary
 
 
 async def test_a_lookup_that_fails_for_one_source_names_its_rule() -> None:

@@ -1,0 +1,3 @@
+text: |
+  absent
+facts: {has_requests: false}

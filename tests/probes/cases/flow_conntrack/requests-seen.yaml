@@ -1,0 +1,3 @@
+text: |
+  found
+facts: {has_requests: true}

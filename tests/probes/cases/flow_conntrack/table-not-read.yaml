@@ -1,0 +1,3 @@
+text: |
+  unread
+unknown: could not be read completely
