@@ -26,9 +26,9 @@ def is_same_problem(fault: Fault, other: Fault) -> bool:
     """Whether two faults of a host differ only in volatile details, such as a namespace's inode or a port."""
     if fault.id != other.id and not {fault.id, other.id} <= FAILING_DESTINATION:
         return False
-    # Earlier releases stored no subject, and that of a changed setting lacks the values.
+    # Earlier releases stored no subject, and each change of a setting is a problem of its own.
     if not (fault.subject and other.subject) or fault.id == SETTING_CHANGED:
-        return fault.id == other.id and fault.summary == other.summary
+        return fault.fingerprint == other.fingerprint
     subject = _drop_ephemeral(fault)
     other_subject = _drop_ephemeral(other)
     if fault.id in FAILING_DESTINATION and TO in subject and subject[TO] == other_subject.get(TO):

@@ -116,7 +116,7 @@ def test_a_finding_with_many_subjects_still_gets_few_proposals() -> None:
 def test_a_setting_that_returns_to_a_reported_value_is_reported_again() -> None:
     fleet = Fleet()
     up, down = (
-        make_finding("n1", "setting-changed", playbook="trends", fingerprint=direction, summary=direction)
+        make_finding("n1", "setting-changed", playbook="trends", fingerprint=direction, summary="any wording")
         for direction in "↑↓"
     )
     assert [list_updates(fleet.run_sweep(host_report("n1", change))) for change in (up, down, up)] == [
