@@ -12,33 +12,44 @@ function report(pair, reason,   endpoints) {
 }
 
 $0 == "---" { is_after = 1 }
-# The rows are "address ADDRESS", "route SOURCE PEER INTERFACE [GATEWAY]" and
-# "connection SOURCE PEER SOURCE_PORT PEER_PORT ROLE STATE BYTES_ACKED".
-{
-  pair = $2 " " $3
-  socket = pair " " $4 " " $5
-}
 $1 == "address" {
-  if (is_after) HAS_ADDRESS[$2] = 1
-  else HAD_ADDRESS[$2] = 1
+  address = $2
+  if (is_after) HAS_ADDRESS[address] = 1
+  else HAD_ADDRESS[address] = 1
 }
-$1 == "route" && !is_after {
-  OLD_ROUTE[pair] = $4 " " $5
-  OLD_DEVICE[pair] = $4
+$1 == "route" || $1 == "connection" {
+  source = $2
+  peer = $3
+  pair = source " " peer
 }
-$1 == "route" && is_after {
-  NEW_ROUTE[pair] = $4 " " $5
-  NEW_DEVICE[pair] = $4
+$1 == "route" {
+  device = $4
+  gateway = $5
+  if (is_after) {
+    NEW_ROUTE[pair] = device " " gateway
+    NEW_DEVICE[pair] = device
+  } else {
+    OLD_ROUTE[pair] = device " " gateway
+    OLD_DEVICE[pair] = device
+  }
 }
-$1 == "connection" && !is_after && (scope == "check" || $6 == "login") {
+$1 == "connection" {
+  source_port = $4
+  peer_port = $5
+  is_login = $6 == "login"
+  is_stalled = $7 == "stalled"
   # The counter is kept as text, because a number would lose digits.
-  ACKED[socket] = $8 ""
-  if ($6 == "login") LOGIN[pair] = 1
-}
-$1 == "connection" && is_after && socket in ACKED {
-  OPEN[pair] = $2
-  if ($7 == "stalled") STALLED[pair] = 1
-  if ($7 == "stalled" || $8 "" != ACKED[socket]) ACTIVE[pair] = 1
+  bytes_acked = $8 ""
+  socket = pair " " source_port " " peer_port
+  if (!is_after && (scope == "check" || is_login)) {
+    ACKED[socket] = bytes_acked
+    if (is_login) LOGIN[pair] = 1
+  }
+  if (is_after && socket in ACKED) {
+    OPEN[pair] = source
+    if (is_stalled) STALLED[pair] = 1
+    if (is_stalled || bytes_acked != ACKED[socket]) ACTIVE[pair] = 1
+  }
 }
 
 END {

@@ -36,13 +36,23 @@ $1 == "in" || $1 == "unread" {
   if (is_printed && $0 ~ / rt[ot]:/) print "+" pick("rto") pick("rtt") pick("retrans") pick("lastsnd") pick("lastrcv")
   next
 }
-$3 ~ /^[0-9]+$/ {
+{
+  protocol = $1
+  state = $2
+  receive_queue = $3
+  send_queue = $4
+  local_end = $5
+  peer_end = $6
+  timer = $7
+}
+receive_queue ~ /^[0-9]+$/ {
   # The first match is the real one, because the cgroup follows it.
   inode = match($0, / ino:[0-9]+/) ? substr($0, RSTART + 5, RLENGTH - 5) : 0
-  row = $1 " " $2 " " $3 " " $4 " " $5 " " $6 " " (inode in owner ? name_process(owner[inode]) : "-")
+  process = inode in owner ? name_process(owner[inode]) : "-"
+  row = protocol " " state " " receive_queue " " send_queue " " local_end " " peer_end " " process
   # The listeners show which connections are inbound.
-  is_printed = wanted == "" || $2 == "LISTEN" || index(row, wanted)
+  is_printed = wanted == "" || state == "LISTEN" || index(row, wanted)
   if (!is_printed) next
   print row
-  if (has_details) print "+", ($7 ~ /^timer:/ ? $7 : "timer")
+  if (has_details) print "+", (timer ~ /^timer:/ ? timer : "timer")
 }

@@ -7,7 +7,9 @@
     next
   }
   /^between / {
-    seconds = $3 - $2
+    began = $2
+    ended = $3
+    seconds = ended - began
     next
   }
   /^(failed|unread) / {

@@ -7,11 +7,16 @@ function consider(candidate) {
   if (candidate in AGE && (selected == "" || AGE[candidate] <= AGE[selected])) selected = candidate
 }
 $1 == "log" {
-  key = $2 " " $3 " " $4
+  uid = $2
+  viewer = $3
+  path = $4
+  age = $5
+  key = uid " " viewer " " path
   QUOTES[key] = ""
-  if ($5 == "none") next
-  AGE[key] = $5 + 0
-  if ($2 == "-") consider(key)
+  if (age == "none") next
+  AGE[key] = age + 0
+  # Syslog and the journal have no "file" row.
+  if (uid == "-") consider(key)
 }
 $1 == QUOTE { QUOTES[key] = QUOTES[key] $0 "\n" }
 $1 == "says" { MESSAGE[key] = substr($0, length("says ") + 1) }

@@ -2,16 +2,19 @@
 
 # Adds the mounts of a process to the tables, up to MAX_MOUNTS in all. Mount IDs are unique across namespaces.
 # Arguments: a pid, or "self" for the host.
-function read_mounts(pid,   file, line, field, id) {
+function read_mounts(pid,   file, line, field, id, device, directory, mount_point) {
   if (HAS_READ_MOUNTS[pid]++) return
   file = "/proc/" pid "/mountinfo"
   while (MOUNT_COUNT < MAX_MOUNTS && (getline line <file) > 0) {
     MOUNT_COUNT++
-    split(line, field, " ") # ID, parent's ID, device, directory on that device, mount point
+    split(line, field, " ")
     id = field[1]
     if (id in MOUNT_POINT) continue
-    MOUNT_SOURCE[id] = field[3] (field[4] == "/" ? "" : field[4])
-    MOUNT_POINT[id] = field[5] == "/" ? "" : field[5]
+    device = field[3]
+    directory = field[4] # on that device
+    mount_point = field[5]
+    MOUNT_SOURCE[id] = device (directory == "/" ? "" : directory)
+    MOUNT_POINT[id] = mount_point == "/" ? "" : mount_point
     if (pid == "self") HOST_MOUNT_AT[MOUNT_POINT[id]] = id
   }
   close(file)
