@@ -64,9 +64,8 @@ def revoke_vote(record: ChangeRecord, account: AccountStatus, conditions: Condit
     votes = tuple(vote for vote in record.votes if vote.person != person and vote.actor != transition.actor)
     if len(votes) == len(record.votes):
         return transition.refuse(f"{person} has not approved this change")
-    return transition.move_to(
-        ChangeState.PENDING, {"person": person}, reason=f"{person} withdrew their approval", votes=votes
-    )
+    reason = f"{person} withdrew their approval"
+    return transition.move_to(ChangeState.PENDING, {"person": person}, reason=reason, votes=votes, lost_approval=reason)
 
 
 async def load_trend_history(

@@ -11,8 +11,8 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from bot.adapters.store import tables
 from bot.core.audit import AuditEntry
-from bot.core.change.approval import ChangeRecord
-from bot.core.change.legacy_text import read_denial
+from bot.core.change.approval import ChangeRecord, ChangeState
+from bot.core.change.legacy_text import read_denial, read_lost_approval
 from bot.engine.ports.store import ValueKey, Values
 
 _SELECT_VALUE = select(tables.memory.c.value).where(
@@ -60,6 +60,8 @@ def parse_record(row: RowMapping) -> ChangeRecord:
     record = ChangeRecord.model_validate_json(row["record"])
     if record.denied_by and not record.denial:
         return record.model_copy(update={"denial": read_denial(record.reason, record.denied_by)})
+    if record.state is ChangeState.PENDING and record.reason and record.lost_approval is None:
+        return record.model_copy(update={"lost_approval": read_lost_approval(record.reason)})
     return record
 
 

@@ -1,8 +1,8 @@
-"""Recovers the fields that releases 0.1.0 and 0.2.0 stored only inside sentences.
+"""Recovers the fields that earlier releases stored only inside sentences.
 
 The phrases here are those that these releases wrote, so they must not follow a rewording. The store applies the first
-two functions when it loads a record. A change cannot be upgraded on loading, because that would alter its hash, so the
-others are called where the value is needed.
+three functions when it loads a record. A change cannot be upgraded on loading, because that would alter its hash, so
+the others are called where the value is needed.
 """
 
 import re
@@ -13,6 +13,13 @@ from bot.core.change.change import Change, Plan
 def read_denial(reason: str, denied_by: str) -> str:
     """`ChangeRecord.denial`, from "denied by bob: not today"."""
     return reason.partition(f"denied by {denied_by}: ")[2]
+
+
+def read_lost_approval(reason: str) -> str:
+    """`ChangeRecord.lost_approval`, from "the approval is no longer valid: …". A tally means that none was lost."""
+    if re.fullmatch(r"[0-9]+ of [0-9]+ approvals", reason):
+        return ""
+    return reason.removeprefix("the approval is no longer valid: ")
 
 
 def read_suppression(reason: str) -> dict[str, str | bool]:

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from bot.core.change import approval
 from bot.core.change.approval import Admission, ChangeRecord, ChangeState, Declined, Transitioned
-from bot.core.change.approval.votes import VOID_APPROVAL
+from bot.core.change.approval.votes import describe_void_approval
 from bot.core.change.change import Change
 from bot.core.change.policy import PolicyDenial
 from bot.core.errors import NetdiagError, RequestError, Unavailable
@@ -55,7 +55,7 @@ async def start_covered_change(
             record = vote_result.record
             events = (*events, *vote_result.events)
             if isinstance(vote_result, Declined):
-                record = record.model_copy(update={"reason": f"{VOID_APPROVAL}{vote_result.reason}"})
+                record = record.model_copy(update=describe_void_approval(vote_result.reason))
     if finding:
         await context.store.put_value(value_kinds.FINDING, change.id, finding.model_dump(mode="json"))
     transition = Transitioned(record, events)

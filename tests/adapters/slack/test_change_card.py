@@ -297,5 +297,5 @@ def test_a_rollback_that_would_be_refused_is_not_offered() -> None:
 
 
 def test_a_card_says_why_it_needs_approval_again() -> None:
-    record = make_record(reason="the approval is no longer valid: bob is deactivated")
+    record = make_record(lost_approval="bob is deactivated")
     assert "bob is deactivated" in extract_text(build_change_card(record, "token", START).blocks)

@@ -1,11 +1,13 @@
-"""Tests that records from 0.1.0 and 0.2.0 get the fields that those releases stored only as text."""
+"""Tests that records from earlier releases get the fields that those releases stored only as text."""
 
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from bot.adapters.store import Store
 from bot.core.audit import AuditEvent
-from bot.core.change.approval import ChangeState
+from bot.core.change.approval import ChangeState, explain_lost_approval
 from bot.core.report.report import Severity
 from bot.core.sweep.digest import Suppressed
 from tests.adapters.store.history_samples import LEASE_SECONDS, make_digest, make_sweep_run, make_visit_results
@@ -36,3 +38,24 @@ async def test_old_records_get_their_fields_when_they_are_loaded(tmp_path: Path)
         (False, "silenced: known"),
         (False, ""),
     ]
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        ({"reason": "1 of 2 approvals"}, ""),
+        ({"reason": "the approval is no longer valid: bob is deactivated"}, "bob is deactivated"),
+        ({"reason": "bob withdrew their approval"}, "bob withdrew their approval"),
+        ({"reason": "a tally in other words", "lost_approval": ""}, ""),
+    ],
+)
+async def test_a_lost_approval_is_read_from_the_reason_only_in_an_old_record(tmp_path: Path, fields, expected) -> None:
+    record = make_pending_record().model_copy(update=fields)
+    store = await Store.open(tmp_path, FakeClock())
+    try:
+        await store.create(record, [AuditEvent("VoteCast", "slack:U1", record.change.created, record.change.id)])
+        loaded_record = await store.get(record.change.id)
+    finally:
+        await store.close()
+    assert loaded_record is not None
+    assert explain_lost_approval(loaded_record) == expected

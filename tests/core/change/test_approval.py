@@ -593,6 +593,15 @@ def test_claim_drops_an_invalid_vote_and_keeps_the_valid_one() -> None:
     )
 
 
+def test_a_lost_approval_is_explained_until_the_next_vote() -> None:
+    record = make_approved(make_high_risk(), make_slack_account(ALICE), make_slack_account(BOB))
+    accounts = {f"slack:{user}": make_slack_account(user, ineligible_reason="deactivated") for user in (ALICE, BOB)}
+    voided = expect_transition(approval.claim_change(record, accounts, make_conditions(), owner="one"))
+    voted = expect_transition(approval.approve_change(voided, make_slack_account(CAROL), make_conditions()))
+    assert "deactivated" in approval.explain_lost_approval(voided)
+    assert (voted.state, approval.explain_lost_approval(voted)) == (ChangeState.PENDING, "")
+
+
 def stricter_policies() -> dict[str, Policy]:
     """Policies that became stricter after the votes."""
     low = frozenset({Risk.LOW})

@@ -20,9 +20,9 @@ from bot.core.change.approval.record import (
 from bot.core.change.approval.transition_request import CLOCK_TOLERANCE, TransitionRequest
 from bot.core.change.approval.transition_table import MANUAL_OUTCOMES, TRANSITIONS, ChangeState, ChangeTransition
 from bot.core.change.approval.votes import (
-    VOID_APPROVAL,
     current_requirement,
     describe_unverified_votes,
+    describe_void_approval,
     find_counted_voter,
 )
 from bot.core.change.change import Plan
@@ -120,9 +120,11 @@ def _evaluate_approval(
         votes, void_reasons = _recount_votes(record, accounts, conditions, requirement)
     if len(votes) < quorum:
         description = "; ".join(void_reasons) or f"the policy now requires {quorum} approvals"
-        fields = {"votes": votes, "people": quorum, "owner": None, "lease": None}
-        reason = f"{VOID_APPROVAL}{description}"
-        return transition.move_to(ChangeState.PENDING, {"void": list(void_reasons)}, reason=reason, **fields)
+        void_fields = describe_void_approval(description)
+        data = {"void": list(void_reasons)}
+        return transition.move_to(
+            ChangeState.PENDING, data, **void_fields, votes=votes, people=quorum, owner=None, lease=None
+        )
     lookup_failures = describe_unverified_votes(votes, accounts or {})
     if len(votes) - len(lookup_failures) < quorum:
         return _delay(transition, "; ".join(lookup_failures.values()))

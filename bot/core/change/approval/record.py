@@ -90,6 +90,8 @@ class ChangeRecord(FrozenModel):
     """When a resolved effect was checked again (UTC)."""
     recheck_error: str = Field(default="", exclude_if=lambda error: not error)
     """Why that recheck was inconclusive."""
+    lost_approval: str | None = Field(default=None, exclude_if=lambda cause: cause is None)
+    """Why it has lost a vote since the last one was cast, or "". None before the first vote and once it is approved."""
 
     @property
     def voters(self) -> str:

@@ -6,9 +6,7 @@ from datetime import datetime
 from bot.core.change.approval.record import ChangeRecord, Decision, Declined
 from bot.core.change.approval.transition_request import TransitionRequest, find_expiry_reason
 from bot.core.change.approval.transition_table import ChangeState, ChangeTransition
-from bot.core.change.approval.votes import VOID_APPROVAL
-
-RESTORED = f"{VOID_APPROVAL}the store was restored from a backup"
+from bot.core.change.approval.votes import describe_void_approval
 
 _TRANSITION_TO_PENDING = {
     ChangeState.PENDING: ChangeTransition.REVOKE,
@@ -23,7 +21,8 @@ def void_votes(record: ChangeRecord, now: datetime) -> Decision:
     if kind is None or not record.votes:
         return Declined(record, "it has no votes that could still start it")
     transition = TransitionRequest(record, kind, "system:restore", now)
-    return transition.move_to(ChangeState.PENDING, {}, reason=RESTORED, votes=(), owner=None, lease=None)
+    void_fields = describe_void_approval("the store was restored from a backup")
+    return transition.move_to(ChangeState.PENDING, {}, **void_fields, votes=(), owner=None, lease=None)
 
 
 def may_start_more(record: ChangeRecord, stored_ids: Container[str], now: datetime) -> bool:

@@ -17,8 +17,6 @@ from bot.core.people import AccountStatus
 from bot.core.report.report import Finding
 from bot.core.timestamps import format_timestamp, parse_timestamp
 
-VOID_APPROVAL = "the approval is no longer valid: "
-
 
 def required_approval(change: Change, conditions: Conditions) -> ApprovalRequirement | PolicyDenial:
     """The approval that the current policy requires for a change and all its steps, or why it is denied or frozen."""
@@ -133,25 +131,24 @@ def approve_change(record: ChangeRecord, account: AccountStatus, conditions: Con
     }
     if not _is_requester_known(record, conditions.policy):
         data["unknown_requester"] = record.change.requester
+    fields = {"votes": votes, "people": quorum}
     if has_quorum:
-        next_state = ChangeState.APPROVED
         description = f"approved by {', '.join(vote.person for vote in votes)}"
-    else:
-        next_state = ChangeState.PENDING
-        description = _format_tally(len(votes), quorum)
-    return transition.move_to(next_state, data, reason=description, votes=votes, people=quorum)
+        return transition.move_to(ChangeState.APPROVED, data, reason=description, lost_approval=None, **fields)
+    description = f"{len(votes)} of {quorum} approvals"
+    return transition.move_to(ChangeState.PENDING, data, reason=description, lost_approval="", **fields)
 
 
-def _format_tally(vote_count: int, quorum: int) -> str:
-    return f"{vote_count} of {quorum} approvals"
+def describe_void_approval(cause: str) -> dict[str, str]:
+    """The fields of a record whose approval has stopped counting."""
+    return {"reason": f"the approval is no longer valid: {cause}", "lost_approval": cause}
 
 
 def explain_lost_approval(record: ChangeRecord) -> str:
     """Why a pending change has lost a vote since the last one was cast, or ""."""
-    is_tally = record.reason == _format_tally(len(record.votes), record.people)
-    if record.state is not ChangeState.PENDING or is_tally:
+    if record.state is not ChangeState.PENDING:
         return ""
-    return record.reason.removeprefix(VOID_APPROVAL)
+    return record.lost_approval or ""
 
 
 def describe_unverified_votes(votes: Iterable[Vote], accounts: Mapping[str, AccountStatus]) -> Mapping[Vote, str]:
