@@ -53,9 +53,13 @@ async def test_change_of_a_killed_bot_is_settled_from_the_host_and_not_resent(
     bot = await asyncio.create_subprocess_exec(
         sys.executable, "-c", code, proposal.change, env=environment, stdout=subprocess.DEVNULL
     )
-    await wait_until(lambda: _has_state(deployment, proposal.change, ChangeState.INTENT), every=0.01)
-    bot.send_signal(signal.SIGKILL)
-    await bot.wait()
+    try:
+        await wait_until(lambda: _has_state(deployment, proposal.change, ChangeState.INTENT), every=0.01)
+    finally:
+        if bot.returncode is None:
+            bot.send_signal(signal.SIGKILL)
+        await bot.wait()
+    assert bot.returncode == -signal.SIGKILL
     await wait_until(lambda: _has_no_other_logins(deployment, own_logins), every=0.1)
     # The next bot: it finds the intent, waits until the host itself would refuse, and asks the host what happened.
     _advance_past_leases(deployment, monkeypatch)
