@@ -19,6 +19,7 @@ from bot.core.report.request import RunRequest
 from bot.settings import Settings
 from netdiag_demo import Fleet
 from netdiag_demo.fleet.disk import find_python
+from tests.lab.nginx_pod import WINDOW
 
 PLAYBOOKS = Path(__file__).parents[2] / "playbooks"
 PEOPLE = {"alice": {"terminal": "root"}, "bob": {"terminal": "daemon"}, "carol": {"terminal": "nobody"}}
@@ -96,7 +97,7 @@ async def open_deployment(fleet: Fleet, directory: Path) -> AsyncIterator[Deploy
     await fleet.sh("node-3", RESTORE_SCRIPT)
     shutil.copytree(fleet.inventory_dir, directory / "inventory")
     settings = Settings(
-        state=directory / "state", inventory=directory / "inventory", playbooks=PLAYBOOKS, window=1.5, concurrency=8
+        state=directory / "state", inventory=directory / "inventory", playbooks=PLAYBOOKS, window=WINDOW, concurrency=8
     )
     async with open_app(settings) as app:
         yield Deployment(fleet, app, settings)

@@ -6,6 +6,9 @@ from netdiag_demo.fleet.client_counts import count_requests
 
 RECREATE_POD = "sh /etc/netdiag-demo/pod.sh remove nginx && service nginx start"
 """Creates a new network namespace, with somaxconn 128 and new counters."""
+WINDOW = 3.0
+"""Seconds for which a diagnosis must sample the pod. Its nginx pauses for 2 s at a time. A shorter window can end
+before the queue drains. nginx then looks too slow for a longer queue to help, and no fix is proposed."""
 PERIOD_SECONDS = 3.0
 """Longer than one stall of nginx."""
 MAX_PERIODS = 10

@@ -19,7 +19,7 @@ from bot.core.visit.snapshot import Snapshot
 from netdiag_demo import Fleet
 from netdiag_demo.fleet.disk import find_python
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, get_proposal, open_lab_app
-from tests.lab.nginx_pod import RECREATE_POD, wait_for_client_failures, wait_for_client_recovery
+from tests.lab.nginx_pod import RECREATE_POD, WINDOW, wait_for_client_failures, wait_for_client_recovery
 
 pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 PLAYBOOK = "listen-queue"
@@ -32,7 +32,7 @@ async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp
     directory = tmp_path_factory.mktemp("accept")
     async with (
         Fleet.up(directory / "fleet", hosts=3, people=PEOPLE) as fleet,
-        open_lab_app(fleet, Path(directory / "state")) as lab_app,
+        open_lab_app(fleet, Path(directory / "state"), window=WINDOW) as lab_app,
     ):
         yield lab_app
 
