@@ -10,7 +10,14 @@ from tests.machines.clients import clients
 from tests.machines.controller import CHECKOUT, Netdiag
 from tests.machines.gated_host import LIMITS, RULES
 
-COMMITS = {"0.1.0": "75cbd7a", "0.2.0": "f7a91e1f", "0.3.0.dev0": "a801793f", "0.3.0": "fa64b8e7", "0.4.0": "517cfc4b"}
+COMMITS = {
+    "0.1.0": "75cbd7a",
+    "0.2.0": "f7a91e1f",
+    "0.3.0.dev0": "a801793f",
+    "0.3.0": "fa64b8e7",
+    "0.4.0": "517cfc4b",
+    "0.5.0": "ba939e44",
+}
 POLICY = """
 people: {alice: {terminal: alice}, bob: {terminal: bob}}
 groups: {ops: [alice, bob]}
@@ -61,14 +68,14 @@ def test_pending_fix_of_an_earlier_release_is_applied_after_the_upgrade(machine,
     assert result["state"] == "done", result
     assert machine.sh("sysctl -n net.core.somaxconn") == "4096"
     was_migrated = "netdiag.db.schema-" in netdiag.controller.sh(f"ls {netdiag.directory}/state")
-    assert was_migrated == (commit not in (COMMITS["0.3.0"], COMMITS["0.4.0"]))
+    assert was_migrated == (commit not in (COMMITS["0.3.0"], COMMITS["0.4.0"], COMMITS["0.5.0"]))
     assert netdiag.cli("audit", "verify").status == 0
 
 
 @pytest.mark.parametrize("upgraded", ["gate", "bot"])
 def test_an_overflow_is_fixed_while_only_one_side_is_upgraded(controller, machine, upgraded):
     netdiag = Netdiag(controller)
-    netdiag.program = extract_program(COMMITS["0.4.0"])
+    netdiag.program = extract_program(COMMITS["0.5.0"])
     netdiag.add(machine, gate=True)
     machine.write(LIMITS, RULES)
     if upgraded == "gate":
