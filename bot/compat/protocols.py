@@ -47,7 +47,7 @@ ADDED_METHODS: dict[str, dict[str, Callable[..., object]]] = {
 
 ADDED_PARAMETERS = {
     "bot.engine.ports.chat:Notifier": {"post_message": "ended_heading"},
-    "bot.engine.ports.operations:Operations": {"list_targets": "account"},
+    "bot.engine.ports.operations:Operations": {"list_targets": "account", "revert": "target"},
     "bot.engine.ports.readers:WorkerPool": {"read": "sweep"},
     "bot.engine.ports.store:FleetHistory": {"settings": "include_parts"},
 }

@@ -425,8 +425,8 @@ class OperationsService:
     async def deny(self, change: str, account: AccountStatus, reason: str) -> Decision:
         return await self.change_service.deny(change, account, hide_credentials(reason))
 
-    async def revert(self, change: str, account: AccountStatus) -> ChangeRecord:
-        return await self.change_service.revert(change, account)
+    async def revert(self, change: str, account: AccountStatus, target: str = "") -> ChangeRecord:
+        return await self.change_service.revert(change, account, target)
 
     async def settle(self, change: str, account: AccountStatus, outcome: ChangeState, reason: str) -> Decision:
         return await self.change_service.settle(change, account, outcome, hide_credentials(reason))

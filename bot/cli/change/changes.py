@@ -285,13 +285,17 @@ def revert(
     inventory: InventoryOption = None,
     playbooks: PlaybooksOption = None,
     state: StateOption = None,
+    host: Annotated[str | None, typer.Option(metavar="TARGET", help="Roll back only these hosts of a rollout.")] = None,
 ) -> None:
-    """Request the rollback of an applied change and all its steps. The rollback needs its own approval.
+    """Request the rollback of an applied change, with all its steps and hosts. The rollback needs its own approval.
 
     Example: netdiag rollback c0ffee
     """
     record = _run_reconciled(
-        lambda app, user: app.operations.revert(change, user), inventory=inventory, playbooks=playbooks, state=state
+        lambda app, user: app.operations.revert(change, user, host or ""),
+        inventory=inventory,
+        playbooks=playbooks,
+        state=state,
     )
     _report_result(record, "", output, success_state=ChangeState.PENDING)
 
@@ -322,6 +326,8 @@ def _report_result(
             out.print(indent_lines(Text(f"note: {sanitize_text(restart_note, 600)}")))
         if record.state is ChangeState.DONE and (persistence_note := describe_persistence(record.change)):
             out.print(indent_lines(Text(f"not persistent: {sanitize_text(persistence_note, 600)}")))
+        if record.change.reverts:
+            out.print(Group(*view.rollback_scope_lines(record)))
         if record.state is ChangeState.PENDING and not refusal:
             approval_note = f"needs {record.approval}, {len(record.votes)} so far"
             out.print(Text(f"  {approval_note}: netdiag approve {record.change.id}"))
@@ -373,6 +379,7 @@ def _change_document(status: ChangeStatus) -> dict[str, object]:
         "reverts": change.reverts,
         "others": [other.model_dump() for other in change.others],
         **({"skipped": list(change.skipped)} if change.skipped else {}),
+        **({"left_out": list(change.left_out)} if change.left_out else {}),
         "later": [{"change": step.change, "action": step.action, "with": dict(step.with_)} for step in change.later],
         **status.document(),
     }

@@ -72,7 +72,7 @@ def render_changes(
     for record in records:
         status = change_status(record, related or {}, now)
         state = ChangeState.EXPIRED if is_expired(record, now) else record.state
-        style = "yellow" if status.phase is Phase.INCOMPLETE else STYLES.get(state, "dim")
+        style = "yellow" if status.phase in (Phase.INCOMPLETE, Phase.PARTLY_ROLLED_BACK) else STYLES.get(state, "dim")
         title_grid = Table.grid(padding=(0, 1))
         hosts_label = Text(f"{sanitize_text(describe_change_hosts(record.change))}:", style="bold", no_wrap=True)
         title_grid.add_row(hosts_label, Text(f"{format_title(record)}  ").append(status.label, style=style))
@@ -224,6 +224,14 @@ def _exact_command_lines(change: Change) -> Iterator[RenderableType]:
     for host, commands in ((change.host, list_commands(change)), *other_commands):
         if any(map(is_script, commands)):
             yield from _command_lines(f"exact commands on {sanitize_text(host)}", [*map(format_command, commands)])
+
+
+def rollback_scope_lines(record: ChangeRecord) -> Iterator[RenderableType]:
+    """The hosts that a requested rollback covers, and those that it does not."""
+    hosts = describe_other_hosts(record.change) if record.state is ChangeState.PENDING else ""
+    for label, text in (("hosts", hosts), ("skipped", describe_skipped_hosts(record.change))):
+        if text:
+            yield indent_lines(Text(f"{label}: {sanitize_text(text, 4_000)}"))
 
 
 def output_lines(record: ChangeRecord) -> Iterator[RenderableType]:

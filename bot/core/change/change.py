@@ -213,6 +213,7 @@ class OtherHost(FrozenModel):
     summary: str
     steps: tuple[Argv, ...]
     outline: Outline | None = _omit_if_empty(None)
+    reverts: str = _omit_if_empty()
 
 
 class Change(FrozenModel):
@@ -266,6 +267,8 @@ class Change(FrozenModel):
     """Why a request for its rollback would be refused. The host still rolls it back if it fails."""
     skipped: tuple[str, ...] = _omit_if_empty(())
     """The hosts of `target` that were left out because they already had the requested state."""
+    left_out: tuple[str, ...] = _omit_if_empty(())
+    """For the rollback of a rollout: each changed host that cannot be rolled back, as "HOST: REASON"."""
 
     def canonical_json(self) -> bytes:
         document = self.model_dump(mode="json", by_alias=True)

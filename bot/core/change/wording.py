@@ -51,6 +51,12 @@ def describe_other_hosts(change: Change) -> str:
 
 
 def describe_skipped_hosts(change: Change) -> str:
+    if change.reverts:
+        notes = [f"Cannot roll back {reason}" for reason in change.left_out]
+        if change.skipped:
+            verb = "is" if len(change.skipped) == 1 else "are"
+            notes.append(f"{', '.join(change.skipped)} {verb} already rolled back")
+        return ". ".join(notes)
     verb = "has" if len(change.skipped) == 1 else "have"
     return f"{', '.join(change.skipped)} already {verb} this setting" if change.skipped else ""
 

@@ -56,6 +56,7 @@ class Phase(StrEnum):
     EXPIRED_AFTER_APPROVAL = "too-late", "expired before it could start"
     REPLACED = "replaced", "replaced by a newer proposal"
     RECURRED = "recurred", "applied, but the problem is back"
+    PARTLY_ROLLED_BACK = "partly-undone", "partly rolled back"
 
 
 NOT_STARTED = frozenset({Phase.PENDING, Phase.HALTED, Phase.APPROVED, Phase.WAITING})
@@ -63,8 +64,9 @@ ACTIVE_PHASES = NOT_STARTED | {Phase.RUNNING, Phase.RUNNING_NEXT_STEP, Phase.CHE
 """Phases that a change leaves without anyone having to inspect the host."""
 SETTLED_STATES = (ChangeState.DONE, ChangeState.FAILED, ChangeState.STALE, ChangeState.REVERTED)
 """The states of a change that was sent, and whose outcome is known."""
-_SUCCESSFUL_PHASES = frozenset({Phase.FIXED, Phase.APPLIED})
+_SUCCESSFUL_PHASES = frozenset({Phase.FIXED, Phase.APPLIED, Phase.ROLLBACK_DONE})
 _COMPLETED_PHASES = _SUCCESSFUL_PHASES | {Phase.RECURRED}
+_ROLLED_BACK_PHASES = frozenset({Phase.ROLLED_BACK, Phase.PARTLY_ROLLED_BACK})
 _PHASE_BY_EFFECT = {
     Effect.NOT_CHECKED: Phase.CHECKING,
     Effect.RESOLVED: Phase.FIXED,
@@ -103,11 +105,23 @@ class ChangeStatus:
 
     @property
     def label(self) -> str:
-        return f"{self.phase.label}, {self.progress_text}" if self.hosts else self.phase.label
+        if not self.hosts:
+            return self.phase.label
+        if self.phase is Phase.ROLLED_BACK:
+            return f"{self.phase.label} on every changed host"
+        return f"{self.phase.label}, {self.progress_text}"
 
     @property
     def progress_text(self) -> str:
-        return f"{sum(host.changed for host in self.hosts)} of {len(self.hosts)} hosts changed"
+        count_text = f"{sum(host.changed for host in self.hosts)} of {len(self.hosts)} hosts"
+        if self.phase in _ROLLED_BACK_PHASES:
+            return f"{count_text} still changed"
+        return f"{count_text} rolled back" if self.record.change.reverts else f"{count_text} changed"
+
+    @property
+    def changed_hosts(self) -> tuple[str, ...]:
+        """The hosts of a rollout on which it is applied now."""
+        return tuple(host.host for host in self.hosts if host.changed)
 
     def document(self) -> dict[str, Any]:
         change = self.record.change
@@ -151,6 +165,9 @@ def change_status(record: ChangeRecord, related: Records, now: datetime, halt_re
             any(host.phase is None for host in hosts) and not record.stopped and not is_past_expiry(record, now)
         )
         phase = Phase.ROLLING_OUT if has_active_host or has_more_hosts else Phase.INCOMPLETE
+    if phase is not Phase.ROLLING_OUT and any(host.phase is Phase.ROLLED_BACK for host in hosts):
+        may_be_applied = any(host.changed or host.phase is Phase.UNKNOWN for host in hosts)
+        phase = Phase.PARTLY_ROLLED_BACK if may_be_applied else Phase.ROLLED_BACK
     if record.state is ChangeState.REVERTED:
         irreversible_steps = [related.get(step.id) for step in list_irreversible_steps(change)]
     else:
@@ -162,6 +179,7 @@ def change_status(record: ChangeRecord, related: Records, now: datetime, halt_re
 
 def list_related(record: ChangeRecord) -> list[str]:
     covered_ids = [step.change for step in record.change.later] + [other.change for other in record.change.others]
+    covered_ids += [other.reverts for other in record.change.others]
     return [
         change_id for change_id in (*covered_ids, record.follow_up, record.replaced_by, record.reverted_by) if change_id
     ]
@@ -196,9 +214,13 @@ def _list_hosts(first_record: ChangeRecord, related: Records, now: datetime) -> 
         (first_record.change.host, first_record),
         *((other.host, related.get(other.change)) for other in first_record.change.others),
     ]
+    originals = [related[other.reverts] for other in first_record.change.others if other.reverts in related]
+    rolled_back_hosts = {original.change.host for original in originals if original.state is ChangeState.REVERTED}
     outcomes = []
     for host, record in host_records:
-        if record is None:
+        if record is None and host in rolled_back_hosts:  # by a separate request
+            outcomes.append(HostOutcome(host, changed=True, phase=Phase.ROLLBACK_DONE))
+        elif record is None:
             outcomes.append(HostOutcome(host))
         else:
             outcomes.append(HostOutcome(host, changed=record.state is ChangeState.DONE, phase=find_phase(record, now)))
@@ -208,6 +230,13 @@ def _list_hosts(first_record: ChangeRecord, related: Records, now: datetime) -> 
 def is_finished(record: ChangeRecord) -> bool:
     """Whether a change has ended and, if it was applied, its effect has been recorded."""
     return record.state in FINAL_STATES and (record.state is not ChangeState.DONE or bool(record.effect_note))
+
+
+def has_succeeded(record: ChangeRecord) -> bool:
+    """Whether a rollout may continue after this finished change. A rollback has no effect to measure."""
+    if record.state is not ChangeState.DONE:
+        return False
+    return not is_unfinished(record) if record.change.reverts else record.effect in GOOD_EFFECTS
 
 
 def is_unfinished(record: ChangeRecord) -> bool:

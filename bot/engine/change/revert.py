@@ -9,7 +9,7 @@ from bot.core.change.legacy_text import read_bare_summary
 from bot.core.change.policy import PolicyDenial, find_person
 from bot.core.change.sequence import list_repeated_steps
 from bot.core.change.traffic import TRAFFIC_COMMAND
-from bot.core.change.wording import format_step_name
+from bot.core.change.wording import format_step_name, list_hosts
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Host
 from bot.core.people import AccountStatus
@@ -21,6 +21,7 @@ from bot.engine.change.preflight import find_failed_precondition, find_gate_refu
 from bot.engine.change.propose import new_change_id, submit_change
 from bot.engine.change.replan import plan_again
 from bot.engine.change.rollback_promise import explain_unsafe_rollback, note_rollback_refusal
+from bot.engine.change.rollout import check_covered_hosts
 from bot.probes.netns import NetnsFacts
 
 
@@ -31,8 +32,7 @@ async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], 
     and StoreUnavailable.
     """
     first_step = steps[0].change
-    if account.ineligible_reason:
-        raise RequestError(f"{account.actor.key} may not request changes: {account.ineligible_reason}")
+    check_requester(account)
     unfinished_step = next((record for record in steps[1:] if record.state not in FINAL_STATES), None)
     if unfinished_step:
         is_waiting = unfinished_step.state in {ChangeState.PENDING, ChangeState.APPROVED}
@@ -47,11 +47,26 @@ async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], 
     applied_steps = [record.change for record in steps if record.state is ChangeState.DONE]
     if not applied_steps:
         raise RequestError(f"{first_step.id} is {steps[0].state}: only an applied change can be rolled back")
+    draft = await draft_rollback(context, applied_steps, account)
+    if isinstance(draft, Refused):
+        raise RequestError(f"{first_step.id} cannot be rolled back: {draft.reason}")
+    return await submit_rollback(context, draft, steps[0], account)
+
+
+def check_requester(account: AccountStatus) -> None:
+    if account.ineligible_reason:
+        raise RequestError(f"{account.actor.key} may not request changes: {account.ineligible_reason}")
+
+
+async def draft_rollback(
+    context: ChangeContext, applied_steps: Sequence[Change], account: AccountStatus
+) -> Change | Refused:
+    """The rollback of the steps that were applied to one host. Nothing is stored."""
     if not any(step.plan.inverse for step in applied_steps):
-        raise RequestError(f"{first_step.id} cannot be rolled back: {first_step.plan.summary} is irreversible")
+        return Refused(f"{applied_steps[0].plan.summary} is irreversible")
     if reason := explain_unsafe_rollbacks(context, applied_steps):
-        raise RequestError(f"{first_step.id} cannot be rolled back: {reason}")
-    host = context.host(first_step.host)
+        return Refused(reason)
+    host = context.host(applied_steps[0].host)
     conditions = await context.read_conditions(host)
     requester = find_person(conditions.policy, account.actor) or account.actor.key
     new_ids = iter(lambda: new_change_id(context), "")  # endless, because an ID is never empty
@@ -63,17 +78,22 @@ async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], 
         lambda changes: build_rollback(changes, new_ids, nonce, requester, conditions.policy.version),
     )
     if isinstance(draft, Refused):
-        raise RequestError(f"{first_step.id} cannot be rolled back: {draft.reason}")
+        return draft
     later_steps = tuple([await _replan_step(context, host, step) for step in draft.later])
     draft = draft.model_copy(update={"later": later_steps})
     if isinstance(required_approval(draft, conditions), PolicyDenial):
         draft = draft.model_copy(update={"later": ()})
     if reason := await find_gate_refusal(context, host, draft):
-        raise RequestError(f"{first_step.id} cannot be rolled back: {reason}")
-    draft = note_rollback_refusal(context, draft, conditions)
-    proposal = await submit_change(context, draft, account.actor, run=steps[0].run, finding=None)
+        return Refused(reason)
+    return note_rollback_refusal(context, draft, conditions)
+
+
+async def submit_rollback(context: ChangeContext, draft: Change, original: ChangeRecord, account: AccountStatus) -> str:
+    """Store a rollback, and return its ID or that of an equivalent open one. Raises RequestError if it is refused."""
+    proposal = await submit_change(context, draft, account.actor, run=original.run, finding=None)
     if proposal.refused is not None:
-        raise RequestError(f"{first_step.id} cannot be rolled back: {proposal.refused}")
+        raise RequestError(f"{original.change.id} cannot be rolled back: {proposal.refused}")
+    await check_covered_hosts(context, proposal, list_hosts(draft))
     return proposal.change
 
 
@@ -166,6 +186,7 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
             "others": (),
             "target": "",
             "skipped": (),
+            "left_out": (),
             "follows": "",
             "step": 0,
             "steps": 0,

@@ -16,7 +16,7 @@ from bot.core.change.change_request import NotProposed
 from bot.core.change.policy import ApprovalRequirement, PolicyDenial
 from bot.core.change.wording import list_hosts, outline_change
 from bot.core.report.report import Finding, Proposal
-from bot.core.status.change import GOOD_EFFECTS, SETTLED_STATES, change_status, find_phase, is_finished, is_past_expiry
+from bot.core.status.change import GOOD_EFFECTS, SETTLED_STATES, find_phase, has_succeeded, is_finished, is_past_expiry
 from bot.core.text import format_first_reasons
 from bot.core.timestamps import format_timestamp
 from bot.engine.change.context import ChangeContext
@@ -31,6 +31,7 @@ from bot.engine.change.propose import (
 )
 from bot.engine.ports import value_kinds
 from bot.engine.ports.stored_value import StoredValue
+from bot.engine.status import read_change_status
 
 MAX_HOSTS = 20
 BATCH_SIZE = 5
@@ -69,7 +70,15 @@ async def _draft_rollout(
     refusals = {request.host.name: draft for request, draft in results if isinstance(draft, Proposal)}
     _check_refusals(refusals, [request.host.name for request in requests])
     requests = [request for request in requests if request.host.name not in refusals]
-    canary, *other_drafts = [draft for _, draft in results if isinstance(draft, Change)]
+    drafts = [draft for _, draft in results if isinstance(draft, Change)]
+    findings = [None if request.finding is NO_FINDING else request.finding for request in requests]
+    canary = await link_drafts(context, drafts, findings)
+    return canary.model_copy(update={"target": target, "skipped": tuple(refusals)}), requests[0]
+
+
+async def link_drafts(context: ChangeContext, drafts: Sequence[Change], findings: Sequence[Finding | None]) -> Change:
+    """Store the later drafts with their findings, and return the first, which then covers them. Raises NotProposed."""
+    canary, *other_drafts = drafts
     _require_same_script(canary, other_drafts)
     requirement = await _find_common_approval(context, (canary, *other_drafts))
     now = context.clock.now()
@@ -80,13 +89,11 @@ async def _draft_rollout(
     other_changes = [draft.model_copy(update={**timestamps, "follows": canary.id}) for draft in other_drafts]
     for change in other_changes:
         check_programs(context, change)
-    findings = [
-        None if request.finding is NO_FINDING else request.finding.model_dump(mode="json") for request in requests[1:]
-    ]
+    other_findings = [finding.model_dump(mode="json") if finding else None for finding in findings[1:]]
     changes = [change.model_dump(mode="json", by_alias=True) for change in other_changes]
     if other_changes:
         await context.store.put_value(
-            value_kinds.ROLLOUT, canary.id, StoredRollout(changes=changes, findings=findings).dump()
+            value_kinds.ROLLOUT, canary.id, StoredRollout(changes=changes, findings=other_findings).dump()
         )
     other_hosts = tuple(
         OtherHost(
@@ -96,11 +103,11 @@ async def _draft_rollout(
             summary=change.plan.summary,
             steps=change.plan.shown_steps,
             outline=outline_change(change),
+            reverts=change.reverts or "",
         )
         for change in other_changes
     )
-    canary = canary.model_copy(update={"others": other_hosts, "target": target, "skipped": tuple(refusals)})
-    return canary, requests[0]
+    return canary.model_copy(update={"others": other_hosts})
 
 
 def _check_refusals(refusals: Mapping[str, Proposal], hosts: Sequence[str]) -> None:
@@ -171,14 +178,27 @@ async def read_rollout(context: ChangeContext, first: ChangeRecord) -> Rollout:
     if not all(map(is_finished, started_records)):
         return Rollout(started_records)
     stored = await _read_stored(context, first)
-    all_succeeded = all(
-        record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS for record in started_records
-    )
-    unstarted_indexes = tuple(index for index, record in enumerate(records) if record is None)
+    all_succeeded = all(map(has_succeeded, started_records))
+    unstarted_indexes = await _list_remaining(context, first, started_records)
     is_stopped = not stored.changes or bool(stored.ended)
     can_continue = not is_past_expiry(first, context.clock.now()) and all_succeeded and not is_stopped
     is_over = not can_continue or not unstarted_indexes
     return Rollout(started_records, () if is_over else unstarted_indexes[:BATCH_SIZE], is_over)
+
+
+async def _list_remaining(
+    context: ChangeContext, first: ChangeRecord, started: Sequence[ChangeRecord]
+) -> tuple[int, ...]:
+    """The indexes of the hosts that still need the change. A host may have been rolled back separately."""
+    started_ids = {record.change.id for record in started}
+    indexes = []
+    for index, other in enumerate(first.change.others):
+        if other.change in started_ids:
+            continue
+        original = await context.store.get(other.reverts) if other.reverts else None
+        if original is None or original.state is not ChangeState.REVERTED:
+            indexes.append(index)
+    return tuple(indexes)
 
 
 async def _read_stored(context: ChangeContext, canary: ChangeRecord) -> StoredRollout:
@@ -205,14 +225,14 @@ async def _record_early_end(
 ) -> None:
     """Store why a rollout that is over did not succeed on every host. A later rollback is not an early end."""
     now = context.clock.now()
-    is_incomplete = len(started_records) <= len(canary.change.others)
-    # Once every host is changed, a problem that returns has stopped nothing.
-    passing_effects = GOOD_EFFECTS if is_incomplete else GOOD_EFFECTS | {Effect.RECURRED}
-    failed_records = [
-        record
-        for record in started_records
-        if record.effect not in passing_effects or (is_incomplete and record.state is not ChangeState.DONE)
-    ]
+    is_incomplete = bool(await _list_remaining(context, canary, started_records))
+    failed_records = [record for record in started_records if not has_succeeded(record)]
+    if not is_incomplete:
+        # Once every host is changed, a rollback or a problem that returns has stopped nothing.
+        passing_effects = GOOD_EFFECTS | {Effect.RECURRED}
+        failed_records = [
+            record for record in failed_records if record.effect not in passing_effects and not record.reverted_by
+        ]
     if canary.stopped or not (failed_records or is_incomplete):
         return
     stored = await _read_stored(context, canary)
@@ -223,7 +243,7 @@ async def _record_early_end(
         else:
             detail = failed_records[0].reason
         reason = f"{failed_records[0].change.host}: {detail or find_phase(failed_records[0], now).label}"
-    status = change_status(canary, {record.change.id: record for record in started_records}, now)
+    status = await read_change_status(context.store, canary, now)
     summary = f"{status.progress_text}: {status.describe_hosts()}"
     await context.store.transact(canary.change.id, lambda current: stop_rollout(current, reason, summary, now))
 

@@ -97,14 +97,21 @@ class ChangeService(ChangeContext):
                 busy_reason = still_unknown.reason
         return await self.store.transact(change.id, lambda current: decide(current, busy_reason))
 
-    async def revert(self, change_id: str, account: AccountStatus) -> ChangeRecord:
-        """Propose the rollback of an applied change and its steps. Raises the same errors as `propose_revert`."""
+    async def revert(self, change_id: str, account: AccountStatus, target: str = "") -> ChangeRecord:
+        """Propose the rollback of an applied change and its steps, on all its hosts or on those in `target`.
+
+        Raises the same errors as `propose_revert`.
+        """
         from bot.engine.change.revert import propose_revert
+        from bot.engine.change.revert_rollout import propose_rollout_revert, select_changed_hosts
         from bot.engine.change.sequence import find_first_step, read_steps
 
         first_step = await find_first_step(self, await self.get_record(change_id))
-        steps = await read_steps(self, first_step)
-        rollback_id = await propose_revert(self, steps, account)
+        hosts = select_changed_hosts(self, first_step.change, target)
+        if first_step.change.others:
+            rollback_id = await propose_rollout_revert(self, first_step, hosts, account)
+        else:
+            rollback_id = await propose_revert(self, await read_steps(self, first_step), account)
         return await self.get_record(rollback_id)
 
     async def apply_approved(self) -> None:

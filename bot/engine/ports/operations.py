@@ -66,8 +66,8 @@ class Operations(Protocol):
     async def deny(self, change: str, account: AccountStatus, reason: str) -> Decision:
         """Deny a change: final, and possible until it is claimed. Raises RequestError for an unknown change."""
 
-    async def revert(self, change: str, account: AccountStatus) -> ChangeRecord:
-        """Propose the rollback of an applied change, as a separate change. Raises RequestError."""
+    async def revert(self, change: str, account: AccountStatus, target: str = "") -> ChangeRecord:
+        """Propose the rollback of an applied change on all its hosts, or on those in `target`. Raises RequestError."""
 
     async def settle(self, change: str, account: AccountStatus, outcome: ChangeState, reason: str) -> Decision:
         """Manually settle an unknown outcome as DONE, FAILED or REVERTED. Raises RequestError."""

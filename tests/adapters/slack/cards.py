@@ -70,6 +70,10 @@ def _read_case(case: Mapping[str, Any]) -> CardCase:
         fixed_since=context_fields.get("fixed_since", False),
         partly_applied=context_fields.get("stays_in_part", False),
         next_step=make_change(context_fields["next_step"]) if "next_step" in context_fields else None,
+        related={
+            change_id: ChangeRecord.model_validate(record.model_dump(by_alias=True) | fields)
+            for change_id, fields in context_fields.get("related", {}).items()
+        },
     )
     return CardCase(record, context, case.get("says", ""), case.get("note", ""))
 

@@ -778,7 +778,7 @@ cards:
       # node-3, node-4, node-5: in progress
       *Change: *`net.core.somaxconn` 128 → 4096.
       *1 of 3 hosts changed: *`node-3`: applied; `node-4`, `node-5`: not started.
-      [Details] [Roll back… (Request a rollback? node-3: possible. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? Roll back “net.core.somaxconn 128 → 4096” on 1 host: node-3. This needs approval.)]
       (Requested by alice)
 
   on several hosts, and it stopped early:
@@ -789,13 +789,29 @@ cards:
       # node-3, node-4, node-5: incomplete
       *Change: *`net.core.somaxconn` 128 → 4096.
       *1 of 3 hosts changed: *`node-3`: applied; `node-4`, `node-5`: not started. Cause: `node-4`: never allowed.
-      [Details] [Roll back… (Request a rollback? node-3: possible. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? Roll back “net.core.somaxconn 128 → 4096” on 1 host: node-3. This needs approval.)]
       (Requested by alice)
     note: |
       node-3, node-4, node-5: incomplete. Not every host was changed.
       @U0ALICE *node-3, node-4, node-5: incomplete.* Not every host was changed.
       *Change: *`net.core.somaxconn` 128 → 4096.
       *1 of 3 hosts changed: *`node-3`: applied; `node-4`, `node-5`: not started. Cause: `node-4`: never allowed.
+
+  on several hosts, and only the first was rolled back:
+    change: fleet
+    record: {state: reverted, effect: not-measured, effect_note: nothing was measured, reverted_by: c0ffee11}
+    around:
+      related:
+        c0ffee09: {state: done, reverted_by: null}
+        c0ffee10: {state: done, reverted_by: null}
+    says: |
+      node-3, node-4, node-5: partly rolled back.
+      # node-3, node-4, node-5: partly rolled back
+      *Change: *`net.core.somaxconn` 128 → 4096.
+      *2 of 3 hosts still changed: *`node-3`: rolled back; `node-4`, `node-5`: applied.
+      [Details] [Roll back… (Request a rollback? Roll back “net.core.somaxconn 128 → 4096” on 2 hosts: node-4, node-5. This needs approval.)]
+      (Requested by alice)
+    note: "node-3, node-4, node-5: partly rolled back.\n@U0ALICE *node-3, node-4, node-5: partly rolled back.* \n*Change: *`net.core.somaxconn` 128 → 4096.\n*2 of 3 hosts still changed: *`node-3`: rolled back; `node-4`, `node-5`: applied.\n"
 
   on several hosts, and the first failed:
     change: fleet

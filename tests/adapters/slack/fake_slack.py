@@ -239,7 +239,7 @@ class FakeOperations:
             change, lambda record: approval.deny_change(record, account, reason, self._conditions())
         )
 
-    async def revert(self, change: str, account: AccountStatus) -> ChangeRecord:
+    async def revert(self, change: str, account: AccountStatus, target: str = "") -> ChangeRecord:
         record = await self.store.get(change)
         assert record is not None
         plan = record.change.plan

@@ -17,12 +17,13 @@ from bot.adapters.slack.receipts import CardReceipt, RunThread
 from bot.adapters.slack.views.answers import Catalog, add_unlogged_note, short_answer
 from bot.adapters.slack.views.approver_notice import link_to_card
 from bot.adapters.slack.views.blocks import File, Message
-from bot.adapters.slack.views.change_card import available_buttons
+from bot.adapters.slack.views.change_card import list_revertible_hosts
 from bot.adapters.slack.views.change_lists import build_change_list
 from bot.core.audit import AuditEvent
 from bot.core.audit.filters import check_person
 from bot.core.change.audit_rows import AuditRow, build_audit_row, list_participants, write_csv
 from bot.core.change.notices import is_waiting
+from bot.core.change.wording import describe_change_hosts
 from bot.core.errors import RequestError
 from bot.core.hosts.selector import select_logged_hosts
 from bot.core.status.change import ChangeStatus, change_status
@@ -34,6 +35,7 @@ from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import Operations
 from bot.engine.ports.store import StorePort
 from bot.engine.read_log import try_append
+from bot.engine.status import read_change_status
 
 log = structlog.get_logger()
 
@@ -58,7 +60,7 @@ class ChangeCommands:
     clock: Clock
 
     async def roll_back(self, origin: RequestOrigin, command: Command) -> Message:
-        """Offer the changes that can be rolled back. Their buttons put a change's id into `rest`."""
+        """Offer the changes that can be rolled back. Their buttons put a change's id and a target into `rest`."""
         if command.rest:
             return await self._request_rollback(origin, command.rest)
         return await self._offer_rollback(command.target, command.params)
@@ -126,6 +128,10 @@ class ChangeCommands:
 
     async def _offer_rollback(self, target: str, filters: Mapping[str, str]) -> Message:
         changes, _ = await self._find_changes(target)
+        named_hosts = {change.record.change.host for change in changes}
+        is_id = bool(target) and all(change.record.change.id.startswith(target) for change in changes)
+        if not is_id:
+            changes = await self._merge_rollouts(changes)
         if subject := filters.get("about"):
             changes = [change for change in changes if subject.lower() in _build_row(change).change.lower()]
             if not changes:
@@ -140,22 +146,45 @@ class ChangeCommands:
             return await self._render_list(
                 "A rollback is already waiting for approval.", pending_rollbacks[:MAX_ROLLBACK_OFFERS]
             )
-        fixes = (change for change in changes if not change.record.change.reverts)
-        revertible_fixes = [fix for fix in fixes if available_buttons(fix.record, now).revert][:MAX_ROLLBACK_OFFERS]
-        if not revertible_fixes:
+        offers = []
+        partial_ids = set()
+        for status in changes:
+            hosts = set(list_revertible_hosts(status, now))
+            selected_hosts = hosts if is_id else hosts & named_hosts
+            if selected_hosts and not status.record.change.reverts:
+                offers.append(status)
+            if selected_hosts != hosts:
+                partial_ids.add(status.record.change.id)
+        if not offers:
             return await self._render_list(f"There is nothing to roll back{_target_suffix(target)}.", changes[:1])
-        if len(revertible_fixes) == 1:
-            title = "Roll back this change?"
-        else:
-            title = "Roll back one of these changes?"
-        return await self._render_list(
-            title, revertible_fixes, "A rollback needs approval, like any other change.", undoable=True
+        rows = [*map(_build_rollout_row, offers[:MAX_ROLLBACK_OFFERS])]
+        return build_change_list(
+            "Roll back this change?" if len(rows) == 1 else "Roll back one of these changes?",
+            rows,
+            now,
+            note="A rollback needs approval, like any other change.",
+            links=await self._find_links(rows),
+            undoable=True,
+            partial_target=target,
+            partial_ids=partial_ids,
         )
 
-    async def _request_rollback(self, origin: RequestOrigin, change: str) -> Message:
+    async def _merge_rollouts(self, changes: Sequence[ChangeStatus]) -> list[ChangeStatus]:
+        """Replace the hosts of each rollout with the rollout as a whole."""
+        merged: dict[str, ChangeStatus] = {}
+        for status in changes:
+            change = status.record.change
+            if not change.follows or is_waiting(status.record, self.clock.now()):
+                merged[change.id] = status
+            elif change.follows not in merged and (canary := await self.store.get(change.follows)):
+                merged[change.follows] = await read_change_status(self.store, canary, self.clock.now())
+        return list(merged.values())
+
+    async def _request_rollback(self, origin: RequestOrigin, button_value: str) -> Message:
+        change, _, target = button_value.partition(" ")
         if problem := await explain_unusable_channel(self.api, origin.channel):
             raise RequestError(problem)
-        rollback = await self.operations.revert(change, await self.directory.get_account(origin.actor.key))
+        rollback = await self.operations.revert(change, await self.directory.get_account(origin.actor.key), target)
         if rollback.run and await RunThread.read(self.store, rollback.run) is None:
             await RunThread(origin.channel, origin.thread, origin.user, origin.respond).save(self.store, rollback.run)
         await self.cards.show(rollback)
@@ -179,13 +208,13 @@ class ChangeCommands:
         )
         return [change_status(step, records, now, halt_reason) for step in first_steps], len(records) < limit
 
-    async def _render_list(
-        self, title: str, changes: Sequence[ChangeStatus], note: str = "", *, undoable: bool = False
-    ) -> Message:
-        rows = [*map(_build_row, changes)]
+    async def _render_list(self, title: str, changes: Sequence[ChangeStatus], note: str = "") -> Message:
+        rows = [*map(_build_rollout_row, changes)]
+        return build_change_list(title, rows, self.clock.now(), note=note, links=await self._find_links(rows))
+
+    async def _find_links(self, rows: Sequence[AuditRow]) -> Mapping[str, str]:
         cards = {row.id: await CardReceipt.read(self.store, row.id) for row in rows}
-        links = {ident: link_to_card(self.api.me.url, card) for ident, card in cards.items() if card}
-        return build_change_list(title, rows, self.clock.now(), note=note, links=links, undoable=undoable)
+        return {ident: link_to_card(self.api.me.url, card) for ident, card in cards.items() if card}
 
 
 def _select_hosts_or_id(catalog: Catalog, target: str, host_by_change: Mapping[str, str]) -> frozenset[str]:
@@ -206,6 +235,11 @@ def _select_hosts_or_id(catalog: Catalog, target: str, host_by_change: Mapping[s
 
 def _build_row(status: ChangeStatus) -> AuditRow:
     return build_audit_row(status.record, status.label)
+
+
+def _build_rollout_row(status: ChangeStatus) -> AuditRow:
+    """A row that names every host of the change. In the audit log, each host has a row of its own."""
+    return _build_row(status)._replace(host=describe_change_hosts(status.record.change))
 
 
 def _row_time(row: AuditRow) -> datetime:

@@ -269,11 +269,8 @@ class ChangeCards:
         preceding_step = await self.store.get(record.change.follows) if record.change.follows else None
         if preceding_step:
             self.refresh(preceding_step.change.id)  # its card covers this step or host, too
-            if (
-                receipt is None
-                and preceding_step.change.host == record.change.host
-                and record.state not in OWN_CARD_STATES
-            ):
+            shares_card = preceding_step.change.host == record.change.host or record.change.reverts
+            if receipt is None and shares_card and record.state not in OWN_CARD_STATES:
                 return None
         if receipt is None and record.denied_by == record.change.requester:
             return None  # it was withdrawn before anyone saw it
@@ -348,7 +345,7 @@ class ChangeCards:
             return
         text = describe_phase(record, card_context)
         key = f"{record.change.id}:{record.state}:{record.effect}"
-        has_ended = phase not in ACTIVE_PHASES
+        has_ended = phase not in ACTIVE_PHASES and not _is_part_of_larger_rollback(record, card_context)
         announcements = await self._list_announcements(record, receipt, text.wording) if has_ended else []
         note_keys = _note_keys(key)
         if announcements and await self.store.get_value(value_kinds.SLACK_NOTE, key) is None:
@@ -413,6 +410,16 @@ class ChangeCards:
 def _is_retrying(record: ChangeRecord) -> bool:
     """Whether an attempt to apply the change is being retried. The card keeps showing the reason until it runs."""
     return record.state is ChangeState.CLAIMED and record.fence > 1
+
+
+def _is_part_of_larger_rollback(record: ChangeRecord, context: CardContext) -> bool:
+    """A rollback on several hosts is announced once, for the rollout as a whole, and not for each host."""
+    rollback = context.related.get(record.reverted_by or "")
+    if rollback is None:
+        return False
+    if record.change.others:
+        return bool(rollback.change.others) and context.status(record).phase is not Phase.ROLLED_BACK
+    return bool(record.change.follows and (rollback.change.others or rollback.change.follows))
 
 
 def _note_keys(key: str) -> list[str]:

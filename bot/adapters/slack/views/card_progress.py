@@ -30,6 +30,7 @@ from bot.core.change.wording import (
     describe_change_hosts,
     describe_persistence,
     describe_result,
+    describe_skipped_hosts,
     describe_steps,
     describe_until_restart,
     format_step,
@@ -178,16 +179,21 @@ WORDINGS: Mapping[str, Wording] = {
         "It was read back from the host.",
         _REQUESTER,
     ),
-    "undo-done": Wording(("{host}: rollback complete",), (("Change", "{result}."), _RESTART_LINE)),
+    "undo-done": Wording(
+        ("{all_hosts}: rollback complete",), (("Change", "{result}."), _RESTART_LINE, ("Skipped", "{skipped}."))
+    ),
     "undo-unfinished": Wording(
         ("{host}: the rollback is incomplete",), (_UNFINISHED_LINE,), "Check the host.", _REQUESTER_AND_VOTERS
     ),
     "undone": Wording(
-        ("{host}: rolled back by {undoer}", "{host}: rolled back"),
+        ("{all_hosts}: rolled back by {undoer}", "{all_hosts}: rolled back"),
         (("Change", "{title}."), _HOSTS_LINE),
         "",
         _REQUESTER,
         offers_rerun=True,
+    ),
+    "partly-undone": Wording(
+        ("{all_hosts}: partly rolled back",), (("Change", "{title}."), _HOSTS_LINE), "", _REQUESTER
     ),
     "taken-back": Wording(
         ("{host}: rolled back automatically",),
@@ -374,6 +380,7 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
         "all_hosts": describe_change_hosts(change).strip() or "the host",
         "count": status.progress_text,
         "hosts": status.describe_hosts(),
+        "skipped": describe_skipped_hosts(change),
         "undoer": rollback.change.requester if rollback else "",
         "step": format_step(change),
         "this_step": format_step_name(change) if change.step else "",

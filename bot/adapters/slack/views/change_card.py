@@ -5,7 +5,7 @@ hash covers is ever truncated: a change that Slack cannot show in full cannot be
 """
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -40,9 +40,10 @@ from bot.core.change.wording import (
     describe_steps,
     describe_undo,
     group_by_hosts,
+    label_steps,
 )
-from bot.core.status.change import NOT_STARTED, Phase, find_phase
-from bot.core.text import sanitize_text
+from bot.core.status.change import NOT_STARTED, ChangeStatus, Phase, find_phase
+from bot.core.text import format_count, sanitize_text
 
 APPROVE = "change.approve"
 DENY = "change.deny"
@@ -74,6 +75,14 @@ def available_buttons(record: ChangeRecord, now: datetime, halted: str = "") -> 
         return CardButtons(approve=phase is Phase.PENDING and not halted, deny=True)
     is_applied = record.state is ChangeState.DONE and phase not in (Phase.RUNNING_NEXT_STEP, Phase.ROLLED_BACK)
     return CardButtons(revert=is_applied and bool(describe_undo(record.change)) and not record.change.rollback_refusal)
+
+
+def list_revertible_hosts(status: ChangeStatus, now: datetime) -> tuple[str, ...]:
+    """The hosts for which a rollback is offered. A rollout keeps the offer after its first host was rolled back."""
+    change = status.record.change
+    if not status.hosts:
+        return (change.host,) if available_buttons(status.record, now).revert else ()
+    return status.changed_hosts if describe_undo(change) and not change.rollback_refusal else ()
 
 
 def build_change_card(record: ChangeRecord, token: str, now: datetime | CardContext) -> Message:
@@ -122,8 +131,8 @@ def _build_progress_card(record: ChangeRecord, token: str, context: CardContext)
     buttons = [_details_button(record, token)]
     if allowed_buttons.deny:
         buttons.append(_build_menu(DENY, token))
-    elif allowed_buttons.revert:
-        buttons.append(_undo_button(record.change, token))
+    elif hosts := list_revertible_hosts(context.status(record), context.now):
+        buttons.append(_undo_button(record.change, hosts, token))
     row = actions_block(*buttons)
     body = [rich_text_block(*lines)] if lines else []
     return Message(text, (header_block(phase_text.head), *body, row, *rerun_blocks, *footer))
@@ -215,8 +224,12 @@ def _build_menu(action: str, token: str) -> Element:
     return {"type": "overflow", "action_id": action, "options": [option]}
 
 
-def _undo_button(change: Change, token: str) -> Element:
+def _undo_button(change: Change, hosts: Sequence[str], token: str) -> Element:
     """The button comes after *Details*, so that it is never where *Approve* was."""
-    text = sanitize_text(f"{change.host}: {describe_undo(change)}. This needs approval.", CONFIRMATION_MAX)
+    if change.others:
+        summary = f"Roll back “{label_steps(change)}” on {format_count(len(hosts), 'host')}: {', '.join(hosts)}"
+    else:
+        summary = f"{change.host}: {describe_undo(change)}"
+    text = sanitize_text(f"{summary}. This needs approval.", CONFIRMATION_MAX)
     confirmation = build_confirmation("Request a rollback?", text, "Request")
     return build_button(REVERT, "Roll back…", token) | {"confirm": confirmation}

@@ -1,6 +1,6 @@
 """Builds lists of changes: the answers to `audit`, `rollback` and `approve`, and audit channel posts. No I/O."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 
 from bot.adapters.slack.views.blocks import (
@@ -21,10 +21,10 @@ from bot.adapters.slack.views.blocks import (
 )
 from bot.core.audit.hash_chain import HEAD_DOMAIN, ChainHead
 from bot.core.change.audit_rows import AuditActivity, AuditRow
-from bot.core.text import format_count
+from bot.core.text import format_count, sanitize_text
 
 ROLL_BACK = "change.roll-back"
-"""The action of the button that requests a rollback. Its value is the id of the change."""
+"""The action of the button that requests a rollback. Its value is the id of the change, and optionally a target."""
 MAX_CHECKPOINT_ROWS = 10
 
 
@@ -36,8 +36,13 @@ def build_change_list(
     note: str = "",
     links: Mapping[str, str] | None = None,
     undoable: bool = False,
+    partial_target: str = "",
+    partial_ids: Collection[str] = (),
 ) -> Message:
-    """One line for each change. `links` are the URLs of their cards, by id. If `undoable`, each gets a button."""
+    """One line for each change. `links` are the URLs of their cards, by id. If `undoable`, each gets a button.
+
+    The rollouts in `partial_ids` get two: for their hosts in `partial_target`, and for all their hosts.
+    """
     blocks: list[Block] = [rich_text_block(bold_line(title))]
     for row in rows:
         if links and links.get(row.id):
@@ -45,7 +50,12 @@ def build_change_list(
         else:
             link = []
         blocks.append(rich_text_block(text_line(clock_time(row.time, now), *_describe_row(row), *link)))
-        if undoable:
+        if row.id in partial_ids:
+            label = sanitize_text(f"Roll back only {partial_target}", 75)
+            # Slack rejects two buttons with the same action in one block.
+            blocks.append(actions_block(build_button(ROLL_BACK, label, f"{row.id} {partial_target}")))
+            blocks.append(actions_block(build_button(ROLL_BACK, "Roll back all hosts", row.id)))
+        elif undoable:
             button = build_button(ROLL_BACK, "Request rollback", row.id, f"Request a rollback on {row.host}")
             blocks.append(actions_block(button))
     if note:
