@@ -139,6 +139,7 @@ PROBES_WITHOUT_NAMES = frozenset({
     "flow_dns",  # addresses, and names that are checked against the question
     "unread_sockets", "config_edits",  # the host reduces names to letters, digits and a few symbols
     "container_states",  # as container_engine
+    "container_details",  # as container_engine and units
     "recent_logs",  # fixed phrases, and the names of logs: tests/probes/test_recent_logs.py
     "units", "unit_details", "unit_states",  # systemd and init accept only letters, digits and a few symbols
     "flow_units",  # as units

@@ -2,16 +2,22 @@
 
 import re
 import shlex
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
+from bot.actions._container_effects import (
+    add_container_effects,
+    find_container_details,
+    find_monitoring_unit,
+    list_processes,
+)
 from bot.actions._ssh_protection import explain_protected_host_network, explain_protected_process, read_ssh_connection
 from bot.core.change.action import Refused
 from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
+from bot.probes.container_details.facts import ContainerDetails
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts
-from bot.probes.socket_fds import SocketFdsFacts
 
 WATCH_SECONDS = 5
 """Seconds that the container must stay up after the restart."""
@@ -108,10 +114,29 @@ def plan_restart(name_or_id: str, facts: ContainerEngineFacts, snapshot: Snapsho
     dependents = [other for other in facts.containers if other.state == "running" and _shares_network(other, container)]
     if len(dependents) > MAX_CONTAINERS_SHARING_NETWORK:
         return Refused(f"{len(dependents)} containers share the network of {container.label}", final=True)
+    details_by_id = {}
     for affected_container in (container, *dependents):
         if reason := _reason_to_refuse(affected_container, facts, snapshot):
             return Refused(reason, final=True)
-    return _build_plan(container, dependents)
+        details = find_container_details(affected_container, snapshot)
+        if isinstance(details, Refused):
+            return details
+        details_by_id[affected_container.id] = details
+    dependents = [
+        other for other in dependents if not _restarts_with(details_by_id[other.id], details_by_id[container.id])
+    ]
+    restart_plan: Plan | Refused = _build_plan(container, dependents, details_by_id)
+    for target in (container, *dependents):
+        if isinstance(restart_plan, Plan):
+            restart_plan = add_container_effects(restart_plan, target, details_by_id[target.id], snapshot)
+    return restart_plan
+
+
+def _restarts_with(container: ContainerDetails | None, owner: ContainerDetails | None) -> bool:
+    """Whether systemd already restarts the container, because its unit depends on that of the owner."""
+    unit = find_monitoring_unit(container)
+    owner_unit = find_monitoring_unit(owner)
+    return bool(unit and owner_unit and unit.unit in owner_unit.dependents)
 
 
 def _shares_network(container: Container, owner: Container) -> bool:
@@ -131,11 +156,9 @@ def _reason_to_refuse(container: Container, facts: ContainerEngineFacts, snapsho
     if container.user and not re.fullmatch(_PLACEHOLDER_PATTERNS["user"], container.user):
         return f"the owner of {container.label} has no user name"
     ssh_connection = read_ssh_connection(snapshot)
-    sockets = snapshot.facts("socket_fds")
-    processes = sockets.processes if isinstance(sockets, SocketFdsFacts) else ()
     reasons = [
         explain_protected_process(process.pid, process.process, ssh_connection)
-        for process in processes
+        for process in list_processes(snapshot)
         if process.container == container.label
     ]
     if container.network_mode == "host" and not container.user:
@@ -143,15 +166,17 @@ def _reason_to_refuse(container: Container, facts: ContainerEngineFacts, snapsho
     return next(filter(None, reasons), None)
 
 
-def _build_plan(container: Container, dependents: Sequence[Container]) -> Plan:
+def _build_plan(
+    container: Container, dependents: Sequence[Container], details_by_id: Mapping[str, ContainerDetails | None]
+) -> Plan:
     affected_containers = [container, *dependents]
     names = ", ".join(target.label for target in affected_containers)
     return Plan(
         steps=tuple(
             (*_build_script_call(RESTART_SCRIPTS, target), str(WATCH_SECONDS)) for target in affected_containers
         ),
-        told=tuple(_describe_step(target, container) for target in affected_containers),
-        readable=tuple(map(_write_readable, affected_containers)),
+        told=tuple(_describe_step(target, container, details_by_id[target.id]) for target in affected_containers),
+        readable=tuple(_write_readable(target, details_by_id[target.id]) for target in affected_containers),
         takes=WATCH_SECONDS * len(affected_containers),
         step_limit=STEP_TIMEOUT_SECONDS,
         precondition=tuple(_check_state(target, "unchanged") for target in affected_containers),
@@ -184,9 +209,16 @@ def _check_state(container: Container, state: str) -> HostCheck:
     )
 
 
-def _describe_step(container: Container, network_owner: Container) -> str:
+def _build_command(container: Container, details: ContainerDetails | None) -> Argv:
+    """The command that the restart script chooses."""
+    if unit := find_monitoring_unit(details):
+        return ("systemctl", *(["--user"] if container.user else []), "restart", unit.unit)
+    return (container.engine, "restart", container.name)
+
+
+def _describe_step(container: Container, network_owner: Container, details: ContainerDetails | None) -> str:
     user_note = f" as {container.user}" if container.user else ""
-    if container.engine == "podman":
+    if container.engine == "podman" and details is None:
         unit_note = ", or restarts its systemd unit if it has one"
     else:
         unit_note = ""
@@ -194,13 +226,15 @@ def _describe_step(container: Container, network_owner: Container) -> str:
         reason = ""
     else:
         reason = f" It uses the network namespace of {network_owner.label}."
-    return f"Runs `{container.engine} restart {container.name}`{user_note}{unit_note}.{reason}"
+    return f"Runs `{shlex.join(_build_command(container, details))}`{user_note}{unit_note}.{reason}"
 
 
-def _write_readable(container: Container) -> tuple[str, ...]:
+def _write_readable(container: Container, details: ContainerDetails | None) -> tuple[str, ...]:
     sudo = ("sudo", "-u", container.user) if container.user else ()
-    command = shlex.join((*sudo, container.engine, "restart", container.name))
-    return (command, "# Or its systemd unit, if it has one.") if container.engine == "podman" else (command,)
+    command = shlex.join((*sudo, *_build_command(container, details)))
+    if container.engine == "podman" and details is None:
+        return (command, "# Or its systemd unit, if it has one.")
+    return (command,)
 
 
 def _describe_network(container: Container) -> str:

@@ -71,17 +71,18 @@ def add_missing_test(plan: Plan, reason: str) -> Plan:
 
 
 def add_data_loss_warning(plan: Plan, details: UnitDetails | None) -> Plan:
-    if details is None:
-        return plan
-    if details.software == "memcached":
-        return _prepend_warning(plan, "memcached loses all its data, which is only in memory")
-    if details.software != "redis" or details.persists:
-        return plan
-    if details.persists is None:
-        return _prepend_warning(
-            plan, "Redis loses all its data unless it uses RDB or AOF, which netdiag could not check"
-        )
-    return _prepend_warning(plan, "Redis loses all its data: persistence is off (no `save`, no `appendonly`)")
+    warning = describe_data_loss(details.software, persists=details.persists) if details else ""
+    return prepend_warning(plan, warning) if warning else plan
+
+
+def describe_data_loss(software: str, *, persists: bool | None) -> str:
+    if software == "memcached":
+        return "memcached loses all its data, which is only in memory"
+    if software != "redis" or persists:
+        return ""
+    if persists is None:
+        return "Redis loses all its data unless it uses RDB or AOF, which netdiag could not check"
+    return "Redis loses all its data: persistence is off (no `save`, no `appendonly`)"
 
 
 def add_affected_units(
@@ -98,7 +99,7 @@ def add_affected_units(
     if not units:
         return plan
     warning = f"systemd also {effect} {', '.join(units[:MAX_LISTED_UNITS])}{overflow_note}"
-    return _prepend_warning(plan, warning, [f"systemd also {effect} {unit}" for unit in units])
+    return prepend_warning(plan, warning, [f"systemd also {effect} {unit}" for unit in units])
 
 
 def _add_gap(plan: Plan, warning: str, explanation: str) -> Plan:
@@ -106,8 +107,10 @@ def _add_gap(plan: Plan, warning: str, explanation: str) -> Plan:
     return plan.model_copy(update={"impact": f"{plan.impact} ({warning})", "does": f"{plan.does} {explanation}"})
 
 
-def _prepend_warning(plan: Plan, text: str, side_effects: Sequence[str] = ()) -> Plan:
+def prepend_warning(plan: Plan, text: str, side_effects: Sequence[str] = ()) -> Plan:
     """`side_effects` are the parts of a warning that lists several."""
+    if text in plan.side_effects:
+        return plan
     return _add_side_effects(plan, *(side_effects or [text])).model_copy(update={"impact": f"{text}; {plan.impact}"})
 
 

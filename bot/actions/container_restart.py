@@ -10,8 +10,9 @@ from pydantic import Field
 
 from bot.actions import _engine_restart
 from bot.actions._common import check_same_process, require_facts
+from bot.actions._container_effects import add_data_loss_of_processes, list_processes
 from bot.actions._service_effects import add_missing_test
-from bot.actions._ssh_protection import explain_protected_process, read_ssh_connection
+from bot.actions._ssh_protection import explain_protected_host_network, explain_protected_process, read_ssh_connection
 from bot.core.change.action import Action, Params, Refused
 from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
@@ -93,6 +94,9 @@ def _plan_in_pod(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused
     for process in processes:
         if reason := explain_protected_process(process.pid, process.process, ssh_connection):
             return Refused(reason, final=True)
+    uses_host_network = any(process.netns_label == "host" for process in processes)
+    if uses_host_network and (reason := explain_protected_host_network(params.pod, ssh_connection)):
+        return Refused(reason, final=True)
     runtime = require_facts(snapshot, "container_runtime", ContainerRuntimeFacts)
     if isinstance(runtime, Refused):
         return runtime
@@ -103,7 +107,7 @@ def _plan_in_pod(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused
             missing_requirement = "no CRI socket in a usual place"
         return Refused(f"the container cannot be restarted: this node has {missing_requirement}")
     oldest_process = min(processes, key=lambda process: (process.start_time, process.pid))
-    return _build_plan(oldest_process, runtime)
+    return add_data_loss_of_processes(_build_plan(oldest_process, runtime), processes, is_recreated=True)
 
 
 def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan:
@@ -155,8 +159,7 @@ def _build_stop_command(runtime: ContainerRuntimeFacts, container: str, seconds:
 
 
 def list_containers(snapshot: Snapshot) -> Sequence[Target]:
-    facts = snapshot.facts("socket_fds")
-    processes = facts.processes if isinstance(facts, SocketFdsFacts) else ()
+    processes = list_processes(snapshot)
     process_by_container = {
         (process.pod, process.container): process.process for process in processes if process.container_id
     }
@@ -211,7 +214,7 @@ ACTION = Action(
     params=ContainerRestart,
     reads=("socket_fds", "units"),
     may_read=("container_engine",),
-    reads_late=("container_runtime",),
+    reads_late=("container_runtime", "container_details"),
     plan=plan,
     guide=Guide(
         risk="high",

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.actions._common import check_unit_property, require_facts, strip_service_suffix
+from bot.actions._container_effects import add_containers_of_units
 from bot.actions._keepalived_restart import KEEPALIVED_PROBES, add_failover, is_keepalived, restores_real_server
 from bot.actions._service import (
     RESTART_TIMEOUT_SECONDS,
@@ -62,6 +63,8 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
         return _plan_start(params.unit, details, facts, snapshot)
     if isinstance(restart_plan, Refused):
         return restart_plan
+    service = facts.sockets[name].service if name in facts.sockets else name
+    restart_plan = add_containers_of_units(restart_plan, (service, *(details.dependents if details else ())), snapshot)
     return add_config_test(add_data_loss_warning(restart_plan, details), params.unit, snapshot, is_restart=True)
 
 
@@ -112,6 +115,7 @@ def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
 
 def _build_target_probe(changes: Sequence[ServiceParams]) -> Probe[UnitDetailsFacts]:
     probe = build_services_probe(changes)
+    probe = replace(probe, after=(*probe.after, "container_details"))
     if any(is_keepalived(params.unit) for params in changes):
         return replace(probe, after=(*probe.after, *KEEPALIVED_PROBES))
     return probe

@@ -12,6 +12,8 @@ from bot import actions, probes
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.probes._shared.ssh_connection import SshConnection, SshProcess
+from bot.probes.container_details.facts import ContainerDetails, ContainerDetailsFacts
+from bot.probes.container_engine.facts import ContainerEngineFacts
 from bot.probes.endpoints import EndpointsFacts
 from bot.probes.forwarding import ForwardingFacts, Router
 from bot.probes.identity import IdentityFacts
@@ -308,6 +310,16 @@ def make_units_facts(manager: str, access_path: dict[str, Any] | None) -> UnitsF
     )
 
 
+def make_plain_details(engines: Facts | None) -> ContainerDetailsFacts:
+    """No container has a unit or a data store."""
+    containers = engines.containers if isinstance(engines, ContainerEngineFacts) else ()
+    return ContainerDetailsFacts(
+        containers=[
+            ContainerDetails(id=container.id, uid=container.uid, name=container.name) for container in containers
+        ]
+    )
+
+
 def make_snapshot(case: dict[str, Any]) -> Snapshot:
     facts: dict[str, Facts] = {
         "netns": NETNS_FACTS,
@@ -329,6 +341,7 @@ def make_snapshot(case: dict[str, Any]) -> Snapshot:
         "unit_details": UnitDetailsFacts(units={}),
     }
     facts |= {name: make_blank_facts(PROBES[name].facts, **fields) for name, fields in case.get("facts", {}).items()}
+    facts.setdefault("container_details", make_plain_details(facts.get("container_engine")))
     outcomes: dict[str, Any] = {name: (value,) for name, value in facts.items()}
     outcomes |= {name: Unknown(reason) for name, reason in case.get("without", {}).items()}
     return Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "SHA256:abc", outcomes, case.get("inventory", {}))

@@ -26,10 +26,9 @@ MAX_USER_BYTES = 49_152
 GATHER = Gather((), extra_script=read_script(__name__, "find_engines.sh"), awk=read_script(__name__, "gather.awk"))
 
 
-SCRIPT = (
-    UNPRIVILEGED
-    + FIND_DOCKERD
-    + read_script(
+def build_reader(container_paths: str) -> str:
+    """sh: prints these values of each container of the engines in `$PLAN`. It needs `UNPRIVILEGED`."""
+    return FIND_DOCKERD + read_script(
         __name__,
         "read_state.sh",
         WAIT_SECONDS=WAIT_SECONDS,
@@ -40,7 +39,7 @@ SCRIPT = (
         MAX_ROOT_BYTES=MAX_ROOT_BYTES,
         MAX_USER_BYTES=MAX_USER_BYTES,
         NAME_PATHS=records.NAME_PATHS,
-        CONTAINER_PATHS=records.CONTAINER_PATHS,
+        CONTAINER_PATHS=container_paths,
         NETWORK_PATHS=records.NETWORK_PATHS,
         SETTING_PATHS=records.SETTING_PATHS,
         PICK_VALUES=read_script(__name__, "pick.awk"),
@@ -48,7 +47,9 @@ SCRIPT = (
         READ_STORAGE=read_script(__name__, "read_storage.sh"),
         READ_DATABASE=read_script(__name__, "host/read_database.py"),
     )
-)
+
+
+SCRIPT = UNPRIVILEGED + build_reader(records.CONTAINER_PATHS)
 
 _ENGINE_OR_UID = re.compile(r"docker|podman|[1-9][0-9]{0,9}")
 _USER = re.compile(r"[A-Za-z_][A-Za-z0-9_.@-]{0,63}")

@@ -104,12 +104,12 @@ def _parse_names(text: str) -> list[str]:
     return sorted({sanitize_text(name, 255) for name in text.split()})
 
 
-_READ_PERSISTENCE = read_script(__name__, "read_persistence.sh")
+READ_PERSISTENCE = read_script(__name__, "read_persistence.sh")
 
 PROBE = Probe(
     name="unit_details",
     question="What does starting or restarting this service involve?",
-    script=SERVICE_FUNCTIONS + FIND_SERVER + read_script(__name__, "show.sh", READ_PERSISTENCE=_READ_PERSISTENCE),
+    script=SERVICE_FUNCTIONS + FIND_SERVER + read_script(__name__, "show.sh", READ_PERSISTENCE=READ_PERSISTENCE),
     parse=parse,
     facts=UnitDetailsFacts,
     timeout=30.0,
