@@ -11,9 +11,8 @@ card: |
   restart web
   The container starts again in the host's network namespace, which keeps its sysctls. A config test is not possible, because the server runs in a container.
   - Change: restart Podman container web
-  - Does: Runs `podman restart web`, or restarts its systemd unit if it has one.
+  - Does: Runs `podman restart web`.
   - Runs: podman restart web
-  - Runs: # Or its systemd unit, if it has one.
   - Risk: high
   - Impact: its connections are closed (configuration not tested)
   - Does not fix: a defect in the application, so the problem can return

@@ -11,9 +11,8 @@ card: |
   restart web@dev
   It gets a new network namespace: sysctls set at runtime are reset, and its IP address may change. A config test is not possible, because the server runs in a container.
   - Change: restart Podman container web@dev
-  - Does: Runs `podman restart web` as dev, or restarts its systemd unit if it has one.
+  - Does: Runs `podman restart web` as dev.
   - Runs: sudo -u dev podman restart web
-  - Runs: # Or its systemd unit, if it has one.
   - Risk: high
   - Impact: its connections are closed (configuration not tested)
   - Does not fix: a defect in the application, so the problem can return

@@ -1,0 +1,24 @@
+with: {container: web}
+facts:
+  container_engine:
+    engines: [{engine: docker}]
+    containers:
+      - {engine: docker, id: abababababababababababababababababababababababababababababababab, name: web, label: web, pid: 700}
+  container_details:
+    containers:
+      - id: abababababababababababababababababababababababababababababababab
+        name: web
+        stores: [memcached]
+plan:
+  inverse: []
+card: |
+  restart web
+  It gets a new network namespace: sysctls set at runtime are reset, and its IP address may change. A config test is not possible, because the server runs in a container.
+  - Change: restart Docker container web
+  - Does: Runs `docker restart web`.
+  - Runs: docker restart web
+  - Risk: high
+  - Impact: memcached loses all its data, which is only in memory; its connections are closed (configuration not tested)
+  - Does not fix: a defect in the application, so the problem can return
+  - Result: web restarted
+  There is no undo.

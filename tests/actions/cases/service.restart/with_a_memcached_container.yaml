@@ -1,0 +1,18 @@
+with: {unit: nginx.service}
+facts:
+  container_details:
+    containers:
+      - {id: ab, name: sessions, stores: [memcached], supervisors: [{unit: nginx.service, role: attached}]}
+      - {id: cd, name: queue, stores: [redis], supervisors: [{unit: nginx.service, uid: 1000, role: monitor}]}
+plan:
+  inverse: []
+card: |
+  restart nginx
+  It starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because netdiag knows none for this program.
+  - Change: restart nginx.service (main process 812)
+  - Runs: systemctl restart nginx.service
+  - Risk: high
+  - Impact: memcached loses all its data, which is only in memory; the unit may recreate container sessions; the restart drops open connections and applies pending config changes (configuration not tested)
+  - Does not fix: a defect in the application, so the problem can return
+  - Result: nginx.service restarted
+  There is no undo.
