@@ -3,6 +3,8 @@
 It runs only when the restart of a container or service is about to be proposed.
 """
 
+import re
+from collections import defaultdict
 from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
@@ -41,13 +43,14 @@ SCRIPT = UNPRIVILEGED + read_script(
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerDetailsFacts:
     """Parse the containers, processes and units, and link them. Raises ParseError."""
     rows = split_rows(readings[-1].text)
+    stores = _index_stores(rows["store"])
     containers = [
         ContainerDetails(
             id=sanitize_text(container["id"], 64),
             uid=container.read_number("engine") or 0,
             name=sanitize_text(container["name"].removeprefix("/"), 128),
             supervisors=supervisors,
-            stores=_list_stores(container, rows["store"]),
+            stores=sorted(stores[container["id"]] | stores[container["pid"]]),
             persists={"yes": True, "no": False}.get(container["persists"]),
         )
         for container, supervisors in find_supervisors(rows).items()
@@ -57,9 +60,13 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerDe
     return ContainerDetailsFacts(containers=containers, unseen=unseen)
 
 
-def _list_stores(container: Row, stores: Sequence[Row]) -> list[str]:
-    own_stores = (store for store in stores if store["pid"] == container["pid"] or container["id"] in store["cgroup"])
-    return sorted({sanitize_text(store["software"], 20) for store in own_stores})
+def _index_stores(stores: Sequence[Row]) -> defaultdict[str, set[str]]:
+    """The software by container ID, and by pid for a rootless container that has no cgroup."""
+    index = defaultdict[str, set[str]](set)
+    for store in stores:
+        for key in (store["pid"], *re.findall("[0-9a-f]{64}", store["cgroup"])):
+            index[key].add(sanitize_text(store["software"], 20))
+    return index
 
 
 PROBE = Probe(

@@ -38,4 +38,6 @@ def split_rows(text: str) -> Rows:
         if kind not in rows:
             raise ParseError(f"expected a container, a process or a unit, got {line[:60]!r}")
         rows[kind].append(Row(fields))
+    # The user of a rootless engine can list one container many times.
+    rows["container"] = list({(row["engine"], row["id"]): row for row in rows["container"]}.values())
     return rows

@@ -4,14 +4,14 @@ Docker starts a container outside the cgroup of the unit that requested it, and 
 comes from the clients that are running in a unit, whichever script started them, and from the unit's stop commands.
 """
 
-import posixpath
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from bot.core.text import sanitize_text
-from bot.probes._shared.cgroup import SHORT_ID_LENGTH, parse_cgroup
+from bot.probes._shared.cgroup import parse_cgroup
 from bot.probes.container_details.facts import Role, Supervisor
+from bot.probes.container_details.index import ContainerIndex
 from bot.probes.container_details.rows import Row, Rows
 
 _USER_UNIT = re.compile(r"/user\.slice/user-([0-9]+)\.slice/user@\1\.service/(?:[^/]+\.slice/)*([^/]+\.service)(?=/|$)")
@@ -62,7 +62,8 @@ class _Units:
 def find_supervisors(rows: Rows) -> dict[Row, list[Supervisor]]:
     """The supervisors by container. Each unit is listed once, with its strongest evidence."""
     units = _Units(rows["unit"])
-    links = [*_link_monitors(rows, units), *_link_clients(rows, units), *_link_stop_commands(rows, units)]
+    index = ContainerIndex(rows["container"])
+    links = [*_link_monitors(rows, units), *_link_clients(rows, units, index), *_link_stop_commands(rows, units, index)]
     identified = {link.container for link in links if link.role in ("monitor", "attached")}
     supervisors: dict[Row, list[Supervisor]] = {container: [] for container in rows["container"]}
     for link in links:
@@ -97,26 +98,25 @@ def _link_monitors(rows: Rows, units: _Units) -> Iterator[_Link]:
             yield _Link(container, unit, _choose_role(unit), "it runs the container's conmon")
 
 
-def _link_clients(rows: Rows, units: _Units) -> Iterator[_Link]:
+def _link_clients(rows: Rows, units: _Units, index: ContainerIndex) -> Iterator[_Link]:
     for client in rows["client"]:
         # A snap moves its process out of the unit's cgroup.
         unit = units.by_main_pid.get(client["pid"]) or units.find_by_cgroup(client)
         if unit is None or client["verb"] in _STOPPING_VERBS:
             continue
-        containers = _list_reachable(client, unit, rows["container"])
-        named = _list_named(client, containers)
+        named = index.list_named(client, unit)
         evidence = f"it runs `{client['program']} {client['verb']}`" if client["program"] else "it runs a client"
-        for container in named or _list_candidates(client, containers):
+        for container in named or index.list_candidates(client, unit):
             if not _only_watches(client, unit, container):
                 yield _Link(container, unit, "attached" if named else "possible", evidence)
 
 
-def _link_stop_commands(rows: Rows, units: _Units) -> Iterator[_Link]:
+def _link_stop_commands(rows: Rows, units: _Units, index: ContainerIndex) -> Iterator[_Link]:
     for command in rows["stop"]:
         unit = units.get(command["manager"], command["unit"])
         if command["verb"] in _STOPPING_VERBS and unit["ActiveState"] not in ("failed", "inactive"):
             evidence = f"it stops with `{command['program']} {command['verb']}`"
-            for container in _list_named(command, _list_reachable(command, unit, rows["container"])):
+            for container in index.list_named(command, unit):
                 yield _Link(container, unit, _choose_role(unit), evidence)
 
 
@@ -124,53 +124,8 @@ def _choose_role(unit: Row) -> Role:
     return "detached" if (unit["RemainAfterExit"], unit["MainPID"]) == ("yes", "0") else "attached"
 
 
-def _list_reachable(command: Row, unit: Row, containers: Sequence[Row]) -> list[Row]:
-    """Docker and each user's Podman have their own names. Compose works with either."""
-    podman = "podman" if unit["manager"] in ("system", "0") else unit["manager"]
-    engines = {"docker": ["docker"], "podman": [podman]}.get(command["program"], ["docker", podman])
-    return [container for container in containers if container["engine"] in engines]
-
-
 def _only_watches(client: Row, unit: Row, container: Row) -> bool:
     """Whether the unit is like a log shipper: it has not started the container, and runs nothing when it stops."""
     unit_started = unit.read_number("InactiveExitTimestampMonotonic") or 0
     container_started = ((container.read_number("started") or 0) + 1) * _MICROSECONDS_PER_TICK
     return client["verb"] in _WATCHING_VERBS and not unit["cleans_up"] and container_started < unit_started
-
-
-def _list_named(command: Row, containers: Sequence[Row]) -> list[Row]:
-    if command["program"] == "compose":
-        return _list_project(command, containers)
-    names = command.list_values("name")
-    ids = tuple(name for name in names if len(name) >= SHORT_ID_LENGTH)
-    return [
-        container
-        for container in containers
-        if container["name"].removeprefix("/") in names or container["id"].startswith(ids)
-    ]
-
-
-def _list_project(command: Row, containers: Sequence[Row]) -> list[Row]:
-    if command["project"]:
-        return [container for container in containers if container["project"] == command["project"]]
-    relative_path = command["directory"] or posixpath.dirname(command["file"])
-    directory = posixpath.normpath(posixpath.join(command["cwd"], relative_path))
-    return [container for container in containers if container["directory"] == directory]
-
-
-def _list_candidates(client: Row, containers: Sequence[Row]) -> list[Row]:
-    """The containers that a client may be attached to, although its command line names none of them."""
-    if client["program"] == "compose":  # its file may come from a variable, a parent directory or a symlink
-        return [container for container in containers if container["project"] and not client["project"]]
-    if client["verb"] == "unread":
-        return list(containers)
-    if client["verb"] != "run":
-        return []
-    started = client.read_number("started") or 0
-    return [
-        container
-        for container in containers
-        if (container.read_number("started") or 0) >= started
-        and container["attached"] == "true"
-        and not container["project"]
-    ]
