@@ -8,7 +8,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 from bot.actions._common import check_same_process, enter_namespace, require_facts, require_facts_of_namespace
-from bot.core.change.action import Action, Params, Refused
+from bot.core.change.action import Action, Params, Refused, RollbackReview
 from bot.core.change.change import CompareMode, HostCheck, Plan, Undo
 from bot.core.change.command import Command
 from bot.core.change.guide import Guide, Target
@@ -102,6 +102,7 @@ __all__ = [
     "Report",
     "RequestError",
     "Risk",
+    "RollbackReview",
     "RunProgress",
     "RunRequest",
     "Sampling",

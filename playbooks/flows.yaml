@@ -107,12 +107,13 @@ findings:
     let:
       expire_nodest_conn: ipvs.tables[f.netns].sysctls["expire_nodest_conn"]
       managed: ipvs.tables[f.netns].owner != ""
+      withdrawn: ipvs.withdrawn.filter(w, w.netns == f.netns && w.service == f.service && w.address == f.address)
     # Datagrams keep the entries of a drained server alive. Those for a removed server are dropped until they expire.
     when: >-
       f.removed ? expire_nodest_conn == "0"
       : (f.idle == null ? unknown("the IPVS UDP timeout was not read: " + ipvs.tables[f.netns].unread) : f.idle <= 10)
     severity:
-      warning: '!f.removed'
+      warning: '!f.removed && size(withdrawn) == 0'
       else: info
     scope:
       netns: f.netns
@@ -151,7 +152,8 @@ findings:
     inspect:
       - {run: "ipvsadm -Lnc | grep -F -- {f.address}", netns: f.netns}
     fixes:
-      - when: expire_nodest_conn == "0"
+      # A server that is drained for maintenance must stay in the table, or the drain cannot be rolled back.
+      - when: expire_nodest_conn == "0" && withdrawn.all(w, w.pruned)
         steps:
           - sysctl.set:
               netns: "{f.netns}"
@@ -176,6 +178,7 @@ findings:
         text: Remove the drained server from the table (drop inhibit_on_failure from keepalived.conf, or use ipvsadm -d)
     notes:
       - A drained server whose clients have stopped sending is not reported, because its entries will expire.
+      - The severity is info if an approved change drained the server.
       - TCP is not affected, because its entries expire when the connections close.
     sources:
       - "https://docs.kernel.org/networking/ipvs-sysctl.html, expire_nodest_conn"

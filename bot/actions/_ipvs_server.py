@@ -12,11 +12,12 @@ from functools import partial
 from pydantic import Field
 
 from bot.actions._common import NamespaceParams, describe_namespace, enter_namespace, require_facts_of_namespace
+from bot.actions._ipvs_director import Director, find_director
 from bot.actions._ipvs_text import describe_edited_server, describe_objection, describe_undo, format_server
 from bot.core.change.action import Refused
 from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
-from bot.core.change.ipvs_use import IPVS_CHECK_COMMAND, IpvsCheck, Objection, Use
+from bot.core.change.ipvs_use import IPVS_CHECK_COMMAND, Health, IpvsCheck, Objection, Use
 from bot.core.report.report import Risk
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
@@ -26,6 +27,7 @@ from bot.probes.ipvs_servers import (
     PROTOCOL_FLAGS,
     READ_OPTIONS,
     IpvsServersFacts,
+    ServerTests,
     ServerUse,
     build_servers_probe,
     format_target,
@@ -56,6 +58,19 @@ class ServerEditor:
     usage: ServerUse | None
     namespace: Namespace
     table: Table
+    director: Director
+    tests: ServerTests | None
+
+    @property
+    def is_untestable_standby(self) -> bool:
+        """Whether only clients could show that any server works, and this director has none.
+
+        That is the standby of servers which listen only on the VIP. The safety condition could never hold there.
+        """
+        if not (self.director.is_standby and self.director.uses_keepalived and self.usage and self.tests):
+            return False
+        is_inconclusive = self.tests.outcome != "accepted" and Health.SILENT in self.usage.others.values()
+        return self.usage.objection == Objection.ALONE and is_inconclusive and not self.director.may_hash
 
     @property
     def options(self) -> Argv:
@@ -116,7 +131,15 @@ def find_server(params: RealServerParams, snapshot: Snapshot) -> ServerEditor | 
     usage = _find_usage(params, server, snapshot)
     if reason := _explain_uneditable(server, usage):
         return Refused(reason)
-    return ServerEditor(server, usage, namespace, facts.tables[namespace.id])
+    tests = find_tests(params, snapshot)
+    director = find_director(snapshot.host, facts, namespace.id, params.service, tests)
+    return ServerEditor(server, usage, namespace, facts.tables[namespace.id], director, tests)
+
+
+def find_tests(params: RealServerParams, snapshot: Snapshot) -> ServerTests | None:
+    facts = snapshot.facts("ipvs_servers")
+    target = format_target(params.netns, params.service, params.real_server)
+    return facts.tests.get(target) if isinstance(facts, IpvsServersFacts) else None
 
 
 def _find_usage(params: RealServerParams, server: RealServer, snapshot: Snapshot) -> ServerUse | None:
@@ -173,6 +196,8 @@ def plan_drain(editor: ServerEditor, *, impact: str, not_fixed: str, keep: str) 
         editor.build_edit("-e", *editor.drained_options): DRAIN_DESCRIPTION,
         editor.build_safety_check(IpvsCheck.SERVICE_WORKS): SERVICE_CHECK_DESCRIPTION,
     }
+    if editor.is_untestable_standby:
+        descriptions = {editor.build_edit("-e", *editor.drained_options): DRAIN_DESCRIPTION}
     return Plan(
         steps=tuple(descriptions),
         told=tuple(descriptions.values()),

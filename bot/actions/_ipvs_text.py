@@ -60,7 +60,7 @@ def describe_use(usage: ServerUse) -> str:
     return f"is dead ({evidence})" if is_dead(usage) else f"is in use ({evidence})"
 
 
-def describe_impact(usage: ServerUse | None, server: RealServer, *, only_drain: bool) -> str:
+def describe_impact(usage: ServerUse | None, server: RealServer, *, only_drain: bool, is_standby: bool) -> str:
     """The impact of a prune."""
     if usage is None:
         return "the server was not tested yet; the change stops if it is in use"
@@ -68,9 +68,11 @@ def describe_impact(usage: ServerUse | None, server: RealServer, *, only_drain: 
     if usage.use == Use.MOVABLE:
         return f"{state}; its clients move to other servers, and may lose a datagram"
     if usage.use in IN_USE:
-        return "; ".join((f"{state}, so it is only drained", *_list_drain_effects(usage)))
+        return "; ".join((f"{state}, so it is only drained", *_list_drain_effects(usage, is_standby=is_standby)))
     if only_drain:
-        return "; ".join((f"{state}, but is only drained (inhibit_on_failure)", *_list_drain_effects(usage)))
+        return "; ".join(
+            (f"{state}, but is only drained (inhibit_on_failure)", *_list_drain_effects(usage, is_standby=is_standby))
+        )
     if usage.use == Use.IDLE and server.weight > 0:
         return f"{state}, but may be healthy"
     return "if the server recovers, it gets no clients until it is added again" if is_dead(usage) else state
@@ -80,17 +82,18 @@ def is_dead(usage: ServerUse) -> bool:
     return usage.use not in (*IN_USE, Use.MOVABLE, Use.IDLE, Use.LISTENING)
 
 
-def describe_drain_impact(usage: ServerUse | None) -> str:
+def describe_drain_impact(usage: ServerUse | None, *, is_standby: bool) -> str:
     if usage is None:
         return "the servers were not tested yet; the change stops unless another one is answering"
-    return "; ".join((f"the server {describe_use(usage)}", *_list_drain_effects(usage)))
+    return "; ".join((f"the server {describe_use(usage)}", *_list_drain_effects(usage, is_standby=is_standby)))
 
 
-def _list_drain_effects(usage: ServerUse) -> Iterator[str]:
+def _list_drain_effects(usage: ServerUse, *, is_standby: bool) -> Iterator[str]:
     """Where new clients go, and whether the server keeps its returning ones."""
     if usage.others:
         answering_count = sum(health == Health.ANSWERING for health in usage.others.values())
-        yield f"new clients go to {format_count(len(usage.others), 'other server')} ({answering_count} answering)"
+        verb = "would then go" if is_standby else "go"
+        yield f"new clients {verb} to {format_count(len(usage.others), 'other server')} ({answering_count} answering)"
     if usage.persistence:
         yield (
             f"persistence keeps its clients on it until they have been gone for {usage.persistence} s"

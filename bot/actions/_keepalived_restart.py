@@ -61,6 +61,9 @@ def add_failover(plan: Plan, unit: str, snapshot: Snapshot) -> Plan | Refused:
     ipvs = snapshot.facts("ipvs")
     if isinstance(ipvs, IpvsFacts) and (working := sum(service.weighted > 0 for service in ipvs.services)):
         effects.append(f"it may interrupt {format_count(working, 'working virtual service')}")
+    if isinstance(ipvs, IpvsFacts):
+        withdrawn = dict.fromkeys(server.address for server in ipvs.withdrawn if server.configured)
+        effects += [f"it returns {address} to service, which an approved change took out" for address in withdrawn]
     return plan.model_copy(
         update={"impact": "; ".join((*effects, plan.impact)), "side_effects": (*plan.side_effects, *effects)}
     )

@@ -3,6 +3,8 @@
 A working server is drained only while another server of the service is answering. The rollback returns it to service.
 """
 
+from bot.actions._ipvs_director import add_director_role
+from bot.actions._ipvs_rollback import ROLLBACK_REVIEW
 from bot.actions._ipvs_server import (
     DRAIN_COMMANDS,
     RealServerParams,
@@ -26,14 +28,15 @@ def plan(params: RealServerParams, snapshot: Snapshot) -> Plan | Refused:
     server = editor.server
     if server.weight == 0:
         return Refused.as_unneeded(f"{server.address} is already drained (weight 0) in {server.service}")
-    if reason := explain_objection(editor, is_removal=False):
+    if not editor.is_untestable_standby and (reason := explain_objection(editor, is_removal=False)):
         return Refused(reason)
-    return plan_drain(
+    drain = plan_drain(
         editor,
-        impact=describe_drain_impact(editor.usage),
+        impact=describe_drain_impact(editor.usage, is_standby=editor.director.is_standby),
         not_fixed="its open connections and UDP flows stay on it until they end",
         keep=describe_weight_reset(server, editor.table),
     )
+    return add_director_role(drain, editor.director)
 
 
 ACTION = Action(
@@ -43,6 +46,7 @@ ACTION = Action(
     reads=("netns", "ipvs"),
     reads_target=build_use_probe,
     plan=plan,
+    rollback_review=ROLLBACK_REVIEW,
     guide=Guide(
         risk="medium",
         undo="the server's weight",

@@ -10,7 +10,9 @@ when it restarts, and when the server's health check recovers.
 from functools import partial
 
 from bot.actions._common import require_facts_of_namespace
+from bot.actions._ipvs_director import add_director_role
 from bot.actions._ipvs_released import RELEASED_COMMANDS
+from bot.actions._ipvs_rollback import ROLLBACK_REVIEW
 from bot.actions._ipvs_server import (
     BASIC_TYPES,
     DRAIN_COMMANDS,
@@ -89,7 +91,8 @@ def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
     if refusal:
         return Refused(refusal)
     re_add_warning, persistence_advice = describe_persistence(server, editor.table)
-    impact = "; ".join(filter(None, (describe_impact(usage, server, only_drain=only_drain), re_add_warning)))
+    client_impact = describe_impact(usage, server, only_drain=only_drain, is_standby=editor.director.is_standby)
+    impact = "; ".join(filter(None, (client_impact, re_add_warning)))
     if only_drain:
         not_fixed = "its current clients stay on it; prune it again once they have gone" if is_in_use else ""
         base_plan = plan_drain(editor, impact=impact, not_fixed=not_fixed, keep=persistence_advice)
@@ -97,7 +100,7 @@ def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
         base_plan = _plan_removal(editor, impact=impact, keep=persistence_advice)
     watched_plan = _add_watch(base_plan, editor, only_drain=only_drain)
     if editor.table.owner not in SYNCING_OWNERS:
-        return watched_plan
+        return add_director_role(watched_plan, editor.director)
     return watched_plan.model_copy(update={"does": f"{watched_plan.does} {_describe_endpoint_check(server, snapshot)}"})
 
 
@@ -244,6 +247,7 @@ ACTION = Action(
     reads_late=("kube_proxy",),
     reads_target=build_use_probe,
     plan=plan,
+    rollback_review=ROLLBACK_REVIEW,
     evaluate_result=evaluate_watch,
     guide=Guide(
         risk="medium",

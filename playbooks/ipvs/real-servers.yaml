@@ -165,8 +165,12 @@ findings:
       # Entries from before an outage remain for minutes. Scanners keep the number in SYN_RECV roughly constant.
       growing: rs.syn_recv_growth >= 5 && rs.syn_recv_growth * 20 >= rs.syn_recv
       family: 'rs.address.startsWith("[") ? "-6" : "-4"'
+      # Entries in SYN_RECV outlast a drain by a minute. Only persistence still sends clients to a drained server.
+      withdrawn: >-
+        ipvs.withdrawn.exists(w, w.netns == rs.netns && w.service == rs.service && w.address == rs.address)
+      persistent: ipvs.services.exists(s, s.netns == rs.netns && s.service == rs.service && s.persistent)
     where: params.service == null || rs.service == params.service
-    when: rs.syn_recv >= 5 && (most_hang || growing || rs.unanswered >= 2)
+    when: rs.syn_recv >= 5 && (most_hang || growing || rs.unanswered >= 2) && (!withdrawn || persistent)
     severity: critical
     scope: {netns: rs.netns, service: rs.service, real_server: rs.address}
     summary:
@@ -317,8 +321,12 @@ findings:
     as: rs
     let:
       inventory_has_service: '"ipvs" in expect && rs.service in expect.ipvs'
+      in_maintenance: >-
+        ipvs.withdrawn.exists(w, w.netns == rs.netns && w.service == rs.service && w.address == rs.address && !w.pruned)
     where: params.service == null || rs.service == params.service
-    when: inventory_has_service && !(rs.address in expect.ipvs[rs.service]) && rs.entries == 0 && rs.others_weighted > 0
+    when: >-
+      inventory_has_service && !(rs.address in expect.ipvs[rs.service]) && rs.entries == 0 && rs.others_weighted > 0
+      && !in_maintenance
     whole: false
     severity: info
     scope: {netns: rs.netns, service: rs.service, real_server: rs.address}
@@ -348,5 +356,6 @@ findings:
         run: kill -HUP {ipvs.tables[rs.netns].keepalived_pid}
     notes:
       - If the virtual service is not in the inventory at all, a weight of 0 is assumed to be intentional.
+      - A server that an approved `ipvs.drain` took out of service is not reported.
     sources:
       - ipvsadm(8), quiescent servers

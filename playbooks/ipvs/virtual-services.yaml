@@ -6,7 +6,9 @@ findings:
     as: vs
     let:
       servers: ipvs.drained.filter(r, r.netns == vs.netns && r.service == vs.service)
-      inhibited: servers.filter(r, r.inhibit_on_failure && r.health_check_at != "")
+      withdrawn: ipvs.withdrawn.filter(w, w.netns == vs.netns && w.service == vs.service)
+      unexplained: servers.filter(r, !withdrawn.exists(w, w.address == r.address))
+      inhibited: unexplained.filter(r, r.inhibit_on_failure && r.health_check_at != "")
       owner: ipvs.tables[vs.netns].owner
     where: params.service == null || vs.service == params.service
     when: vs.real_servers > 0 && vs.weighted == 0
@@ -49,12 +51,16 @@ findings:
       - when: owner == "kube-proxy"
         text: >-
           Restart kube-proxy on this node. If the weights stay at 0, as they do with older versions, recreate the pods
-      - when: owner != "kube-proxy" && inhibited.size() == 0
+      - when: owner != "kube-proxy" && inhibited.size() == 0 && (withdrawn.size() == 0 || unexplained.size() > 0)
         text: Restore the weight of each real server
         run: >-
-          ipvsadm -e {servers[0].service_option} {servers[0].service_address} -r {servers[0].address}
-          {servers[0].forward_option} -w 1
+          ipvsadm -e {unexplained[0].service_option} {unexplained[0].service_address} -r {unexplained[0].address}
+          {unexplained[0].forward_option} -w 1
         netns: vs.netns
+      - when: withdrawn.size() > 0
+        text: >-
+          Change {withdrawn[0].change} took {withdrawn[0].address} out of service on purpose. Repair the other servers,
+          or roll that change back if the server is ready
     notes:
       - "A real server with weight 0 is not reported while the service has other active servers."
     sources:
@@ -71,8 +77,12 @@ findings:
       health_checked: ipvs.tables[vs.netns].owner == "keepalived"
       in_inventory: '"ipvs" in expect && vs.service in expect.ipvs && size(expect.ipvs[vs.service]) > 0'
       flushed: size(ipvs.missing_services.filter(m, m.netns == vs.netns)) > 0
-      healthy: vs.absent_servers.filter(s, s.healthy).map(s, s.address)
-      accepting: vs.absent_servers.filter(s, s.accepts == true).map(s, s.address)
+      withdrawn: ipvs.withdrawn.filter(w, w.netns == vs.netns && w.service == vs.service)
+      absent: vs.absent_servers.filter(s, !withdrawn.exists(w, w.address == s.address))
+      # A restart restores the configured servers of every service in the table.
+      undone_by_restart: ipvs.withdrawn.filter(w, w.netns == vs.netns && w.configured)
+      healthy: absent.filter(s, s.healthy).map(s, s.address)
+      accepting: absent.filter(s, s.accepts == true).map(s, s.address)
       down: vs.absent_servers.filter(s, s.accepts == false).map(s, s.address)
       unit: ipvs.tables[vs.netns].keepalived_unit
     where: params.service == null || vs.service == params.service
@@ -118,7 +128,7 @@ findings:
     inspect:
       - {run: "ipvsadm -Ln", netns: vs.netns}
     fixes:
-      - when: size(healthy) > 0 && unit != ""
+      - when: size(healthy) > 0 && unit != "" && size(undone_by_restart) == 0
         steps:
           - service.restart: {unit: "{unit}"}
             notes: A reload would not restore the server.
@@ -136,6 +146,10 @@ findings:
       - when: health_checked && size(healthy) == 0
         text: Look up the configured health checks. If a server passes its check, restart keepalived
         command: show config keepalived
+      - when: size(undone_by_restart) > 0
+        text: >-
+          Before you restart keepalived, check {undone_by_restart[0].address}. Change {undone_by_restart[0].change} took
+          it out of service, and a restart puts it back
       - when: "!orchestrated && !health_checked"
         text: Start the servers, or add them (ipvsadm -a)
     notes:
@@ -208,7 +222,8 @@ findings:
         size(peer_members) >= params.directors && size(peer_members[0].weighted) > 0 &&
         peer_members.all(t, t.weighted == peer_members[0].weighted)
       extra: 'peers_agree ? members.weighted.filter(a, !peer_members.exists(t, a in t.every)) : []'
-      missing: 'peers_agree ? peer_members[0].weighted.filter(a, !(a in members.every)) : []'
+      withdrawn: ipvs.withdrawn.filter(w, w.netns == vs.netns && w.service == vs.service).map(w, w.address)
+      missing: 'peers_agree ? peer_members[0].weighted.filter(a, !(a in members.every) && !(a in withdrawn)) : []'
       expected: '"ipvs" in expect && vs.service in expect.ipvs ? expect.ipvs[vs.service] : []'
       exempt_service: >-
         ipvs.real_servers.exists(r, r.netns == vs.netns && r.service == vs.service && (r.left_alone || r.appeared))
@@ -298,5 +313,6 @@ findings:
       - "netdiag only compares load balancers that you diagnose together, so include the whole group."
       - "Tables can differ for a few seconds while an update propagates. Run the diagnosis again to rule that out."
       - A real server with weight 0 on any load balancer is being drained, and does not count as a difference.
+      - A real server that an approved prune removed from this load balancer does not count as missing.
     sources:
       - /proc/net/ip_vs on the directors in one run

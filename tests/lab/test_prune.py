@@ -15,6 +15,7 @@ import pytest_asyncio
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.people import AccountStatus
+from bot.core.visit.snapshot import Snapshot
 from netdiag_demo import Fleet
 from tests.lab.prune_network import build_network, remove_services, start_peers, watch_clients
 from tests.lab.rollback import roll_back
@@ -160,6 +161,13 @@ async def director(network: Fleet, tmp_path: Path, monkeypatch: pytest.MonkeyPat
     await remove_services(network)
 
 
+@pytest.fixture
+def without_replan(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Leave the last check to the host, as on a Kubernetes node. The bot would otherwise stop the change first."""
+    for action in ("ipvs_drain", "ipvs_prune"):
+        monkeypatch.setattr(f"bot.actions.{action}.add_director_role", lambda plan, _director: plan)
+
+
 @pytest.mark.parametrize("name", IN_USE)
 async def test_a_working_server_is_only_drained(director: Director, name: str) -> None:
     await director.set_up(name)
@@ -191,6 +199,7 @@ async def test_a_dead_server_is_removed_although_clients_send_to_it(director: Di
         assert await director.read_options(name) == before
 
 
+@pytest.mark.usefixtures("without_replan")
 async def test_a_server_that_recovers_before_the_approval_stays(director: Director) -> None:
     await director.set_up("revived")
     before = await director.read_options("revived")
@@ -262,6 +271,7 @@ async def test_a_drain_never_removes_the_server_and_is_rolled_back_in_an_outage(
     assert await director.read_options(name) == before
 
 
+@pytest.mark.usefixtures("without_replan")
 async def test_a_drain_stops_if_the_spare_server_has_died_since_the_card(director: Director) -> None:
     await director.set_up("tcp-nat")
     record = await director.request("tcp-nat", "ipvs.drain")
@@ -273,6 +283,52 @@ async def test_a_drain_stops_if_the_spare_server_has_died_since_the_card(directo
         await director.fleet.sh("lb-1", "ip -n servers address add 10.62.0.3/24 dev eth0")
     assert record.state is ChangeState.FAILED
     assert "is answering now, so 10.62.0.2:7000 was left in service" in record.reason
+
+
+@pytest.mark.parametrize(("action", "protocol"), [("ipvs.drain", "tcp"), ("ipvs.prune", "tcp"), ("ipvs.prune", "udp")])
+async def test_a_rollback_tests_the_server_for_its_card_and_before_it_runs(
+    director: Director, action: str, protocol: str
+) -> None:
+    name = f"{protocol}-closed"
+    await director.set_up(name)
+    change = (await director.apply(await director.request(name, action))).change
+    options = await director.read_options(name)
+    service = director.netdiag.app.change_service
+    snapshot = await service.observer.quick_visit(service.host("lb-1"), ["ipvs"])
+    assert isinstance(snapshot, Snapshot)
+    assert change.id in str(snapshot.facts("ipvs")), "a diagnosis knows that the server was taken out on purpose"
+    await director.start("servers", "revived", [(protocol, WORKING, director.port(name), "echo")])
+    rollback = await service.revert(change.id, AccountStatus(ALICE))
+    assert "answered a test" in rollback.change.plan.impact
+    await director.fleet.sh("lb-1", "kill $(cat /run/revived.pid)")
+    assert (await director.apply(rollback)).state is ChangeState.STALE
+    assert await director.read_options(name) == options
+    assert "is down (its port is closed)" in (await service.revert(change.id, AccountStatus(ALICE))).change.plan.impact
+
+
+async def test_a_drain_is_stale_after_the_vip_has_moved(director: Director) -> None:
+    await director.set_up("tcp-idle")
+    on_active = await director.request("tcp-idle", "ipvs.drain")
+    await director.fleet.sh("lb-1", "ip address del 10.60.0.1/32 dev lo")
+    try:
+        assert "does not have 10.60.0.1" in (await director.apply(on_active)).reason
+        on_standby = await director.request("tcp-idle", "ipvs.drain")
+    finally:
+        await director.fleet.sh("lb-1", "ip address add 10.60.0.1/32 dev lo")
+    assert "on standby" in on_standby.change.plan.impact
+    assert "is the active director" in (await director.apply(on_standby)).reason
+    assert " -w 1" in await director.read_options("tcp-idle")
+
+
+async def test_a_director_that_forwards_without_a_local_vip_is_not_on_standby(director: Director) -> None:
+    route = "local 10.60.0.1 dev lo table main"
+    await director.fleet.sh("lb-1", f"ip address del 10.60.0.1/32 dev lo; ip route add {route}")
+    try:
+        await director.set_up("tcp-direct")
+        assert await director.are_clients_answered()
+        assert "standby" not in (await director.request("tcp-direct", "ipvs.drain")).change.plan.impact
+    finally:
+        await director.fleet.sh("lb-1", f"ip route del {route}; ip address add 10.60.0.1/32 dev lo")
 
 
 async def test_a_drain_is_rolled_back_if_the_spare_server_fails_its_first_clients(director: Director) -> None:

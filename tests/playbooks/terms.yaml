@@ -675,6 +675,11 @@ ipvs-stale-real-server:
     result: 'healthy'
 
 ipvs-blackhole-real-server:
+  'persistent':
+    case: dead-server-was-just-drained
+    set:
+      "ipvs|services|0|persistent": true
+    result: 'critical'
   'rs.established == 0':
     case: nobody-answers-and-not-expected
     set:

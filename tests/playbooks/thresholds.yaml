@@ -96,7 +96,7 @@ file-table-near-full:
 # flows
 ipvs-udp-flow-kept:
   pairs:
-    - {f.removed: false, f.idle: X, 10: warning, 11: healthy}
+    - {f.removed: false, withdrawn: [], f.idle: X, 10: warning, 11: healthy}
 
 # forwarding
 forwarding-off:
@@ -160,7 +160,7 @@ ipvs-stale-real-server:
     - {rs.syn_recv: X, 4: healthy, 5: critical}
     - {rs.refused: X, 1: healthy, 2: critical}
 ipvs-blackhole-real-server:
-  given: {rs.established: 0, rs.syn_recv_growth: 0, rs.unanswered: 0}
+  given: {rs.established: 0, rs.syn_recv_growth: 0, rs.unanswered: 0, withdrawn: false}
   pairs:
     - {rs.syn_recv: X, rs.entries: X, 4: healthy, 5: critical}
     - {rs.syn_recv: X, rs.entries: 100, 50: healthy, 51: critical}

@@ -18,6 +18,7 @@ from bot.core.visit.program import compose_program
 from bot.core.visit.recording import load_recording, replay_recording
 from bot.probes import catalog
 from bot.probes.flow_route import Defect, FlowContainer
+from bot.probes.ipvs.facts import WithdrawnServer
 
 ROOT = Path(__file__).parents[2]
 FILE = ROOT / "bot" / "probes" / "examples.json"
@@ -85,6 +86,8 @@ def _read_comparisons() -> Iterator[tuple[str, Facts]]:
     """No host prints the facts that netdiag adds to a visit, so their examples come from the playbooks' cases."""
     captured_case = yaml.safe_load((PLAYBOOKS / "cases/rp-filter/captured-sender.yaml").read_text())
     yield "rp_filter", PROBES["rp_filter"].facts.model_validate(captured_case["facts"]["rp_filter"])
+    drained_case = yaml.safe_load((PLAYBOOKS / "cases/ipvs/drained-by-a-change.yaml").read_text())
+    yield "ipvs.withdrawn[]", WithdrawnServer.model_validate(drained_case["facts"]["ipvs"]["withdrawn"][0])
     for file in sorted(PLAYBOOKS.glob("cases/path/*.yaml")):
         case_facts = yaml.safe_load(file.read_text()).get("facts", {}).get("flow_attempts", {})
         if added_facts := {name: case_facts[name] for name in ("compared", "bottlenecks") if name in case_facts}:

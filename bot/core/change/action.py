@@ -46,6 +46,19 @@ class Refused:
 
 
 @dataclass(frozen=True, slots=True)
+class RollbackReview(Generic[P]):
+    """Judges a requested rollback from a new reading of the host: for its card, and again just before it runs.
+
+    Both functions get the parameters of the change and the plan of its rollback. Automatic rollbacks are not reviewed.
+    """
+
+    revise: Callable[[P, Plan, Snapshot], Plan | Refused]
+    """Returns the plan with its current `impact`, `does`, `risk` and `side_effects`. Other fields are ignored."""
+    reads_target: Callable[[P, Plan], Probe[Any] | None] | None = None
+    """Returns a probe with parameters, which is read in addition to `Action.reads`."""
+
+
+@dataclass(frozen=True, slots=True)
 class Action(Generic[P]):
     """One kind of change. `plan` is pure; it needs the probes in `reads`, and uses those in `may_read` if present.
 
@@ -87,3 +100,5 @@ class Action(Generic[P]):
     but never for an empty list, with which `netdiag doctor` asks for the probe."""
     plan_for_older_gate: Callable[[P, Snapshot], Plan | Refused] | None = None
     """Replaces `plan` on a host whose gate refuses that plan, because it was installed by an earlier release."""
+    rollback_review: RollbackReview[Any] | None = None
+    """For an action whose previous state can become harmful while the change is applied."""

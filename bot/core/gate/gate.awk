@@ -199,6 +199,9 @@ function compose_visit(   record_index, word, value, name, pid, word_count, k, d
   for (k = 1; k <= word_count && denied["flow_capture"] == ""; k++) {
     denied["flow_capture"] = find_missing_rule("capture", word[k], "")
   }
+  if (split(value["ipvs_removed_server"], word, " ")) {
+    denied["ipvs_servers"] = find_missing_connect_rule(word[1] == "host" ? "0" : "1", word[2] "|" word[3] "|" word[4], "")
+  }
   # The parameters go too, because other probes use them to connect.
   if (denied["flow_attempts"] != "") value["flow_attempts"] = 0
   if (denied["flow_request"] != "") value["request_path"] = ""
@@ -208,7 +211,7 @@ function compose_visit(   record_index, word, value, name, pid, word_count, k, d
   # gawk 5.2 corrupts its memory if a function gets an element that was never assigned.
   for (name in value) code = code "export " name "=" quote(value[name] "") "\n"
   # What the visit sends or captures comes first, because syslog truncates long lines.
-  word_count = split("flow_to flow_port flow_protocol flow_pid flow_attempts request_authority request_path capture_pids expected_paths", word, " ")
+  word_count = split("flow_to flow_port flow_protocol flow_pid flow_attempts request_authority request_path capture_pids ipvs_removed_server expected_paths", word, " ")
   for (k = 1; k <= word_count; k++) {
     if (value[word[k]] != "") log_entry = log_entry " " word[k] "=" substr(value[word[k]], 1, 200)
   }

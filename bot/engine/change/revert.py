@@ -7,7 +7,7 @@ from bot.core.change.approval import FINAL_STATES, ChangeRecord, ChangeState, re
 from bot.core.change.change import Change, LaterStep, Plan, Undo
 from bot.core.change.legacy_text import read_bare_summary
 from bot.core.change.policy import PolicyDenial, find_person
-from bot.core.change.sequence import list_repeated_steps
+from bot.core.change.sequence import list_repeated_steps, list_steps
 from bot.core.change.traffic import TRAFFIC_COMMAND
 from bot.core.change.wording import format_step_name, list_hosts
 from bot.core.errors import RequestError
@@ -19,7 +19,7 @@ from bot.engine.change.context import ChangeContext
 from bot.engine.change.namespace_entry import enters_namespace, reenter_namespace
 from bot.engine.change.preflight import find_failed_precondition, find_gate_refusal
 from bot.engine.change.propose import new_change_id, submit_change
-from bot.engine.change.replan import plan_again
+from bot.engine.change.replan import plan_again, review_rollback
 from bot.engine.change.rollback_promise import explain_unsafe_rollback, note_rollback_refusal
 from bot.engine.change.rollout import check_covered_hosts
 from bot.probes.netns import NetnsFacts
@@ -77,6 +77,8 @@ async def draft_rollback(
         applied_steps,
         lambda changes: build_rollback(changes, new_ids, nonce, requester, conditions.policy.version),
     )
+    if isinstance(draft, Change):
+        draft = await _review_steps(context, host, draft)
     if isinstance(draft, Refused):
         return draft
     later_steps = tuple([await _replan_step(context, host, step) for step in draft.later])
@@ -111,6 +113,18 @@ async def _draft_possible_rollback(
             draft = build([step.model_copy(update={"plan": reenter_namespace(step.plan, facts)}) for step in applied])
             reason = await find_failed_precondition(context, host, draft, reverted)
     return Refused(reason) if reason else draft
+
+
+async def _review_steps(context: ChangeContext, host: Host, draft: Change) -> Change | Refused:
+    """Replace the risks that were written with the original change by those that each step has now."""
+    plans = []
+    for step in list_steps(draft):
+        plan = await review_rollback(context, host, step) or step.plan
+        if isinstance(plan, Refused):
+            return plan
+        plans.append(plan)
+    later_steps = [step.model_copy(update={"plan": plan}) for step, plan in zip(draft.later, plans[1:], strict=True)]
+    return draft.model_copy(update={"plan": plans[0], "later": tuple(later_steps)})
 
 
 async def _replan_step(context: ChangeContext, host: Host, step: LaterStep) -> LaterStep:

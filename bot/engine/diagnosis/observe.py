@@ -133,6 +133,10 @@ class Observer:
             from bot.engine.diagnosis.own_changes import mark_outdated_listeners  # noqa: PLC0415 - it loads probes
 
             snapshot = await mark_outdated_listeners(self.store, snapshot)
+        if self.store and "ipvs" in outcomes:
+            from bot.engine.diagnosis.own_ipvs_changes import mark_withdrawn_servers  # noqa: PLC0415 - it loads probes
+
+            snapshot = await mark_withdrawn_servers(self.store, snapshot)
         snapshot = add_inventory(snapshot, host, self.expect, self.expect_at)
         if "http" in outcomes and not self.probes["http"].package and snapshot.expect.get("http"):
             from bot.engine.diagnosis.http_checks import HttpChecker  # noqa: PLC0415 - its probes are loaded on demand

@@ -20,7 +20,7 @@ from bot.core.visit.probe import (
 from bot.core.visit.unprivileged import split_not_read
 from bot.probes._shared.text import explain_inaccessible, require_evidence, split_inaccessible
 from bot.probes.ipvs import tables as _ipvs
-from bot.probes.ipvs.absent import list_absent_servers, list_missing_services
+from bot.probes.ipvs.absent import list_absent_servers, list_configured_servers, list_missing_services
 from bot.probes.ipvs.facts import IpvsFacts, LeftFlows, Members, RealServer, Service, Table
 from bot.probes.ipvs.index import ReadingsIndex
 from bot.probes.ipvs.keepalived import ConfiguredServer, LvsConfig
@@ -232,6 +232,7 @@ def _build_service(
         if row.endpoint and pid in index.local_addresses
         else None,
         absent_servers=[] if group.server_count else list_absent_servers(pid, row.name, samples[0], index),
+        configured=list_configured_servers(pid, row.name, samples[0], index),
     )
 
 

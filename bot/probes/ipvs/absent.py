@@ -18,6 +18,10 @@ def list_absent_servers(pid: int, service: str, sample: IpvsReading, index: Read
     return list(islice(_find_servers(pid, service, sample, index), _MAX_SERVERS))
 
 
+def list_configured_servers(pid: int, service: str, sample: IpvsReading, index: ReadingsIndex) -> list[str]:
+    return [server.address for server in _find_servers(pid, service, sample, index)]
+
+
 def _find_servers(pid: int, service: str, sample: IpvsReading, index: ReadingsIndex) -> Iterator[AbsentServer]:
     for config in index.configs.get(pid, ()):
         for address in config.addresses.get(service, ()):

@@ -125,6 +125,8 @@ class Service(InNamespace):
     """Whether its address is local to the namespace, as IPVS requires; null if unknown, or for a firewall mark."""
     absent_servers: list[AbsentServer] = Field(default_factory=list)
     """If it has no real servers, those that keepalived's configuration lists for it; at most 20."""
+    configured: list[str] = Field(default_factory=list)
+    """The real servers that keepalived's configuration lists for it."""
 
 
 class Table(Facts):
@@ -191,6 +193,23 @@ class LeftFlows(InNamespace):
     """Seconds since the last datagram of any of them; null when the UDP timeout is unknown."""
 
 
+class WithdrawnServer(Facts):
+    """A real server that is still drained or removed, as an approved change left it."""
+
+    netns: str
+    """Id of its network namespace."""
+    service: str
+    """Its virtual service."""
+    address: str
+    """Address and port."""
+    change: str
+    """ID of the change."""
+    pruned: bool
+    """True for a prune, even if it has only drained the server so far; false for a drain."""
+    configured: bool
+    """Whether keepalived's configuration lists it, so that a restart of keepalived returns it to service."""
+
+
 class Members(Facts):
     """Sorted real servers of one service, for comparison with other directors."""
 
@@ -221,3 +240,5 @@ class IpvsFacts(PartialFacts):
     """UDP flows to drained or removed real servers, at most 50; null if they were not read."""
     missing_services: list[Service] = Field(default_factory=list)
     """The virtual services of a running keepalived whose table is empty, as after `ipvsadm -C`; at most 50."""
+    withdrawn: list[WithdrawnServer] = Field(default_factory=list)
+    """Real servers that an approved change took out of service. They come from netdiag's store, not from the host."""

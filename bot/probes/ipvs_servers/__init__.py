@@ -40,6 +40,21 @@ _LINE = re.compile(
     rf"(?P<target>{_TARGET}) (?P<use>{'|'.join(Use)}) (?P<count>[0-9]{{1,18}}) "
     rf"(?:{_SERVICE})?(?P<options>(-[gim]|absent|no such service)[ -~]{{0,200}})"
 )
+_TESTS_LINE = re.compile(
+    rf"tests (?P<target>{_TARGET}) (?P<outcome>accepted|refused|silent|unreachable|untested) "
+    r"(?P<accepting>[0-9]{1,9}) (?P<packets>[0-9]{1,20})"
+)
+
+
+class ServerTests(Facts):
+    """What was measured for one real server, which need not be in the table."""
+
+    outcome: str
+    """The result of its test connection or datagram: "accepted", "refused", "silent", "unreachable" or "untested"."""
+    others_accepting: int
+    """Number of the service's other servers that accepted the same test."""
+    service_packets: int
+    """Packets that this director forwarded to any server of the service meanwhile."""
 
 
 class ServerUse(Facts):
@@ -66,6 +81,8 @@ class IpvsServersFacts(Facts):
 
     servers: dict[str, ServerUse]
     """Servers by namespace, ipvsadm's protocol option, service and address. One that was not read is left out."""
+    tests: dict[str, ServerTests] = Field(default_factory=dict)
+    """Test results, with the same keys. A gate before 0.6.0 reports none."""
 
 
 def format_target(netns: str, service: str, address: str) -> str:
@@ -79,10 +96,30 @@ def build_servers_probe(targets: Iterable[str]) -> Probe[IpvsServersFacts]:
     return with_parameters(PROBE, ipvs_servers=" ".join(valid_targets))
 
 
+def add_removed_server(
+    probe: Probe[IpvsServersFacts], service: str, server: str, *, on_host: bool
+) -> Probe[IpvsServersFacts]:
+    """Test this target although it is not in the table. A gate requires a `connect` rule for that."""
+    address, _, port = server.rpartition(":")
+    protocol = service.rpartition("/")[2]
+    if protocol == "sctp":  # the host has no SCTP client
+        return probe
+    scope = "host" if on_host else "anywhere"
+    return with_parameters(probe, ipvs_removed_server=f"{scope} {address.strip('[]')} {port} {protocol}")
+
+
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IpvsServersFacts:
     """Raises ParseError."""
     servers = {}
+    tests = {}
     for line in readings[-1].text.splitlines():
+        if match := _TESTS_LINE.fullmatch(line):
+            tests[match["target"]] = ServerTests(
+                outcome=match["outcome"],
+                others_accepting=int(match["accepting"]),
+                service_packets=int(match["packets"]),
+            )
+            continue
         match = _LINE.fullmatch(line)
         if match is None:
             raise ParseError(f"expected a real server and its use, got {line[:60]!r}")
@@ -95,13 +132,16 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IpvsServers
             others=dict(other.split("=") for other in other_servers),
             persistence=int(match["persistence"] or 0),
         )
-    return IpvsServersFacts(servers=servers)
+    return IpvsServersFacts(servers=servers, tests=tests)
 
+
+REPORT_TESTS = read_script(__name__, "report_tests.awk")
+_TEST_SERVER = JUDGE_USE + read_script(__name__, "test_server.sh", REPORT_TESTS=REPORT_TESTS, READ_OPTIONS=READ_OPTIONS)
 
 PROBE = Probe(
     name="ipvs_servers",
     question="Is this IPVS real server in use?",
-    script=read_script(__name__, "test_servers.sh", JUDGE_USE=JUDGE_USE, READ_OPTIONS=READ_OPTIONS),
+    script=read_script(__name__, "test_servers.sh", TEST_SERVER=_TEST_SERVER),
     parse=parse,
     facts=IpvsServersFacts,
     root=True,

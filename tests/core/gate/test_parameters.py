@@ -68,6 +68,8 @@ def list_probes() -> Iterator[Probe]:
     yield flow_capture.build_capture_probe(
         [0, 7], "udp", [Leg(address, address, 53) for address in ADDRESSES], ADDRESSES
     )
+    for server, on_host in (("10.0.2.2:53", True), ("[fd00:2::2]:53", False)):
+        yield ipvs_servers.add_removed_server(ipvs_servers.PROBE, "10.9.0.1:53/udp", server, on_host=on_host)
     yield flow_attempts.with_handshakes_only(flow_attempts.PROBE)
     yield flow_counters.with_interfaces(flow_counters.PROBE, INTERFACES)
     yield flow_counters.with_interfaces(flow_counters.PROBE, [])

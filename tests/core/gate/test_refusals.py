@@ -18,7 +18,7 @@ from bot.core.flow.packet_filter import Leg
 from bot.core.gate.requests import probe_file_name
 from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.probe import Unknown
-from bot.probes import expected_paths, flow_attempts, flow_capture, sysctl_net
+from bot.probes import expected_paths, flow_attempts, flow_capture, ipvs_servers, sysctl_net
 from tests.core.gate.requests import plan_case
 from tests.fakes.gate import GateHost, make_change
 from tests.fakes.host import wait_until
@@ -221,6 +221,17 @@ def test_connections_need_a_rule(gate: GateHost, pattern: str, to: str, allowed:
     refused = Unknown(f"{gate.limits} needs the line `allow connect host {to} 9 tcp`")
     (outcome,) = visit(gate, paths_probe if "::" in pattern or "," in pattern else probe)
     assert "refused" in str(outcome) if allowed else outcome == refused
+
+
+@pytest.mark.parametrize("scope", ["host", "anywhere"])
+def test_the_test_of_a_removed_real_server_needs_a_rule(gate: GateHost, scope: str) -> None:
+    probe = ipvs_servers.build_servers_probe(["host -t 127.0.0.2:9 127.0.0.1:9"])
+    probe = ipvs_servers.add_removed_server(probe, "127.0.0.2:9/tcp", "127.0.0.1:9", on_host=scope == "host")
+    rule = f"allow connect {scope} 127.0.0.1 9 tcp"
+    gate.allow("allow read")
+    assert rule in str(visit(gate, probe))
+    gate.allow("allow read", rule)
+    assert rule not in str(visit(gate, probe))
 
 
 def test_a_capture_needs_a_rule(gate: GateHost) -> None:

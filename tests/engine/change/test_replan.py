@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from bot.core.change.action import Refused
+from bot.core.change.action import Refused, RollbackReview
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.change import Plan, Undo
 from bot.core.change.wording import describe_reversibility, describe_undo
@@ -87,6 +87,53 @@ async def test_a_rollback_is_not_planned_again(world: ChangeHarness) -> None:
     await world.vote(rollback.change.id, "T0TEAM:U0ALICE")
     await world.bot().apply_one(rollback.change.id)
     assert world.host.current_value == "old"
+
+
+def set_review(world: ChangeHarness, result: dict[str, Any] | Refused) -> None:
+    def revise(_params: Any, plan: Plan, _snapshot: Any) -> Plan | Refused:
+        return result if isinstance(result, Refused) else plan.model_copy(update=result)
+
+    set_action(world, Refused("the spare is down"), rollback_review=RollbackReview(revise))
+
+
+async def approve_rollback(world: ChangeHarness, change: str) -> ChangeRecord:
+    rollback = await world.bot().revert(change, make_slack_account(BOB))
+    await world.vote(rollback.change.id, "T0TEAM:U0ALICE")
+    return rollback
+
+
+@pytest.mark.parametrize(
+    ("now", "state"),
+    [
+        ({"side_effects": ("a is down",)}, ChangeState.DONE),
+        ({"side_effects": ()}, ChangeState.DONE),
+        ({"side_effects": ("b is down",)}, ChangeState.STALE),
+        (Refused("it is gone"), ChangeState.STALE),
+        (Refused("the probe timed out", unread=True), ChangeState.APPROVED),
+    ],
+)
+async def test_a_rollback_is_reviewed_for_its_card_and_before_it_runs(
+    world: ChangeHarness, now: Any, state: ChangeState
+) -> None:
+    change = await approve_replanned_change(world)
+    await world.bot().apply_one(change)
+    set_review(world, {"impact": "clients fail", "side_effects": ("a is down",), "steps": (("false",),)})
+    rollback = await approve_rollback(world, change)
+    assert rollback.change.plan.impact == "clients fail"
+    set_review(world, now)
+    await world.bot().apply_one(rollback.change.id)
+    assert (await world.bot().get_record(rollback.change.id)).state is state
+    assert world.host.current_value == ("old" if state is ChangeState.DONE else "new")
+
+
+async def test_the_rollback_of_a_reviewed_rollback_is_planned_like_the_change(world: ChangeHarness) -> None:
+    change = await approve_replanned_change(world)
+    await world.bot().apply_one(change)
+    set_review(world, {})
+    for _ in range(2):
+        change = (await approve_rollback(world, change)).change.id
+        await world.bot().apply_one(change)
+    assert (await world.bot().get_record(change)).reason.endswith("the spare is down")
 
 
 async def test_a_change_whose_precondition_fails_gets_no_card(world: ChangeHarness) -> None:

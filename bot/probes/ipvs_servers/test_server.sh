@@ -1,0 +1,27 @@
+# Prints the test results of one real server and, if it is in the table, the verdict and its ipvsadm options.
+# It runs in the server's namespace, after the functions of judge_use.
+# shellcheck disable=SC2154 # a parameter of the visit: ipvs_removed_server
+
+namespace=$1 kind=$2 service=$3 server=$4 scope=$5
+target="$namespace $kind $service $server"
+case $kind in
+  -t) protocol=tcp ;;
+  -u) protocol=udp ;;
+  *) protocol=sctp ;;
+esac
+
+# measure_use sends nothing to an address outside the table. The gate has checked this one against its connect rules.
+test_removed_server() {
+  [ "${ipvs_removed_server:-}" = "$scope $(print_address "$server") ${server##*:} $protocol" ] || return 0
+  test_server "$kind" "$server"
+}
+
+{
+  test_removed_server
+  measure_use "$kind" "$service" "$server"
+} | awk -v kind="$kind" -v service="$service" -v server="$server" -v target="$target" "$REPORT_TESTS$JUDGE" | {
+  read -r tests && echo "$tests" &&
+    read -r verdict &&
+    options=$(sh -c "$READ_OPTIONS" sh "$kind" "$service" "$server") &&
+    echo "$target $verdict $options"
+}
