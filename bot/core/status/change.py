@@ -218,7 +218,8 @@ def _list_hosts(first_record: ChangeRecord, related: Records, now: datetime) -> 
     rolled_back_hosts = {original.change.host for original in originals if original.state is ChangeState.REVERTED}
     outcomes = []
     for host, record in host_records:
-        if record is None and host in rolled_back_hosts:  # by a separate request
+        # A rollback skips a host that another request has rolled back. Once stopped, it gets no credit for later ones.
+        if record is None and host in rolled_back_hosts and not first_record.stopped:
             outcomes.append(HostOutcome(host, changed=True, phase=Phase.ROLLBACK_DONE))
         elif record is None:
             outcomes.append(HostOutcome(host))

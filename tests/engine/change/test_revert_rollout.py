@@ -105,6 +105,15 @@ async def test_rollback_that_fails_on_a_host_is_incomplete(fleet: Fleet) -> None
     assert await read_label(fleet, rollout) == "partly rolled back, 1 of 3 hosts still changed"
 
 
+async def test_stopped_rollback_gets_no_credit_for_a_later_one(fleet: Fleet) -> None:
+    rollout = await roll_out(fleet)
+    stopped = await request_rollback(fleet, rollout)
+    fleet.first.host.value.write_text("other\n")
+    await run(fleet, stopped)
+    await run(fleet, await request_rollback(fleet, rollout))
+    assert (await read_label(fleet, stopped)).endswith("0 of 3 hosts rolled back")
+
+
 async def test_card_has_the_highest_risk_of_any_host(fleet: Fleet) -> None:
     fleet.plan_fields["node-2"] = {"undo": Undo(summary="back", impact="drops", risk=Risk.MEDIUM)}
     rollback = await request_rollback(fleet, await roll_out(fleet))
