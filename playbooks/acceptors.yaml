@@ -107,15 +107,19 @@ findings:
       stalled: >-
         left_open.stalled.filter(s, s.certain && s.kind == "tcp-listener" && s.netns == q.netns && s.port == q.port)
       all_stopped: acceptors.acceptors.filter(o, o.inode == a.inode).all(o, o.stopped)
+      is_paused: is_watched && stalled.exists(s, s.obstacle == "paused")
+      is_signaled: is_watched && stalled.exists(s, s.obstacle == "stopped" && s.age != null)
     where: queues.size() > 0 && (params.port == null || q.port == params.port)
     when: "a.stopped && (is_watched ? size(stalled) > 0 : all_stopped)"
     whole: true
-    severity: critical
+    severity: {critical: "!is_paused", else: warning}
     scope: {netns: q.netns, process: q.process, local: q.local, pid: a.pid}
     summary: "{a.process}[{a.pid}], which listens on {q.local} in {q.netns_label}, is stopped"
     impact: '{a.process} is stopped, with {plural(q.recv_q, "client")} waiting'
     resolved: "{a.process} is accepting connections again"
-    cause: The process was stopped by a signal or a debugger, or its cgroup is frozen.
+    cause:
+      - {when: is_paused, text: "Its cgroup is frozen, or a debugger has paused it."}
+      - text: The process was stopped by a signal or a debugger, or its cgroup is frozen.
     explanation: >-
       The process is not running. It received SIGSTOP or SIGTSTP, a debugger has paused it, or its cgroup is frozen, as
       in a paused container.
@@ -129,10 +133,10 @@ findings:
       - run: ps -p {a.pid} -o pid,stat,comm
       - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
     fixes:
-      - when: q.owner.restart == "unit"
+      - when: is_signaled && q.owner.restart == "unit"
         steps:
           - restart: "{q.owner}"
-            notes: If someone stopped it on purpose, such as with a debugger, ask them first. Resuming it keeps its state.
+            notes: If someone stopped it on purpose, ask them first. Resuming it keeps its state.
     manual_steps:
       - text: >-
           Find out what stopped it. A nonzero TracerPid indicates a debugger, and state T indicates a signal. Otherwise,
@@ -155,6 +159,7 @@ findings:
       - tcp-socket-leak
     notes:
       - A process that is paused now and then is not reported if it accepts a connection within five seconds.
+      - A frozen cgroup or a debugger is a deliberate pause, so it is a warning and gets no restart.
       - A stopped standby worker is not reported while other processes still accept from the same socket.
     sources:
       - "proc_pid_stat(5), states T and t; cgroup.freeze in https://docs.kernel.org/admin-guide/cgroup-v2.html"

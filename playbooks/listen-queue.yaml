@@ -150,12 +150,15 @@ findings:
     let:
       # A server that accepted nothing during the check may only be pausing briefly.
       max_wait: 'q.accepted_per_second == 0.0 ? 2.0 * params.wait : params.wait'
+      # A server that accepts almost nothing may be starting, paused or in slow requests. `process-stalled` judges that.
+      is_overloaded: q.accepted_per_second != null && q.accepted_per_second >= 1.0
     where: params.port == null || q.port == params.port
     # Clients can wait too long even in a queue that never overflows.
     when: 'q.wait == null ? unknown("the wait time at " + q.local + " could not be measured") : q.wait >= max_wait'
     severity:
-      critical: q.wait >= 30.0 || q.recv_q > q.send_q
-      else: warning
+      critical: q.wait >= 30.0 && is_overloaded || q.recv_q > q.send_q
+      warning: q.wait >= 30.0 || is_overloaded || 2 * q.recv_q >= q.send_q
+      else: info
     scope: {netns: q.netns, process: q.process, local: q.local, pid: q.pid}
     summary: >-
       {q.owner.process_label} on {q.local} in {q.netns_label}: clients are waiting {about(q.wait)} s to be accepted,

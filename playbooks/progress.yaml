@@ -1,6 +1,12 @@
 name: progress
 title: Stalled processes
 description: Has a process stopped accepting or reading on a TCP, UDP or unix socket?
+params:
+  stall:
+    type: duration
+    description: how long a service must make no progress before a restart is proposed; five times as long if it is busy
+    default: 60s
+    min: 1
 probes: [left_open]
 
 findings:
@@ -17,44 +23,80 @@ findings:
       # One finding for the sockets of a process, and for the workers that share a port.
       siblings: same_program.filter(s, s.pid == q.pid || s.address == q.address || q.port != 0 && s.port == q.port)
       is_listener: q.kind.endsWith("listener")
+      stopped_siblings: siblings.filter(s, s.certain && s.affects_service)
+      reported: (stopped_siblings + siblings)[0]
+      is_long: "q.stalled_seconds >= (q.busy ? 5.0 : 1.0) * params.stall"
+      has_stopped: >-
+        q.certain && q.affects_service && q.age != null && (q.obstacle == "stopped" || q.obstacle == "" && is_long)
       # Someone may have paused a command such as `curl | less`.
       is_command: q.kind.endsWith("outgoing") && q.owner.kind == "process"
-      # A server at its own connection limit would fill up again, as in `server-at-own-limit`.
-      at_own_limit: >-
-        is_listener && q.accepted > 0 && (q.accepted % 50 == 0 || q.accepted % 64 == 0
-        || q.accepted < 50 && q.accepted % 10 == 0)
-      restart_helps: q.certain && q.obstacle in ["", "stopped"] && !at_own_limit
-    # Without a restart to propose, `unix-queue-full` says as much, whatever the socket's name.
+      at_limit: q.obstacle in ["workers", "connections"]
+      is_dropping: q.overflowed && (is_listener || q.growing)
+      # From 30 s, `accept-queue-slow` is a warning, and this finding is its cause.
+      has_impact: >-
+        is_long || is_dropping
+        || (is_listener || q.never_read > 0) && max(q.stalled_seconds, double(q.longest_wait)) >= 30.0
+      name: "q.process + (q.obstacle == 'starting' ? '' : '[' + string(q.pid) + ']')"
+    # `server-at-own-limit` and `clients-not-accepted` report a limit on TCP. Without a restart to propose,
+    # `unix-queue-full` says as much, whatever the socket's name.
     where: >-
-      q.has_clients_waiting && q.inode == siblings[0].inode
+      q.has_clients_waiting && q.inode == reported.inode && !(q.kind == "tcp-listener" && at_limit)
       && (q.kind != "unix-listener" || q.owner.restart != "" || q.growing)
     when: q.waiting > 0
     whole: false
     severity:
-      critical: q.certain && q.obstacle != "peer" && !is_command
-      warning: "!is_command"
+      critical: has_stopped && !is_command
+      warning: has_impact && !is_command
       else: info
     scope: {netns: q.netns, process: q.process, socket: q.address, pid: q.pid}
     summary:
+      - when: q.obstacle == "starting"
+        text: "{name} in {q.netns_label} is starting, and is not yet {q.activity}"
+      - when: q.obstacle == "paused"
+        text: "{name} in {q.netns_label} is paused, and is not {q.activity}"
+      - when: at_limit
+        text: "{name} in {q.netns_label} is not {q.activity}: all workers are busy ({q.limit_setting})"
+      - when: has_stopped
+        text: "{name} in {q.netns_label} has stopped {q.activity}"
       - when: q.certain
-        text: "{q.process}[{q.pid}] in {q.netns_label} has stopped {q.activity}"
-      - text: "{q.process}[{q.pid}] in {q.netns_label} is behind in {q.activity}"
+        text: "{name} in {q.netns_label} is not {q.activity} (for {int(q.stalled_seconds)} s so far)"
+      - text: "{name} in {q.netns_label} is behind in {q.activity}"
     impact:
+      - {when: q.obstacle == "starting", text: "{q.owner.name} is still starting"}
+      - {when: q.obstacle == "paused", text: "{q.owner.name} is paused"}
+      - {when: at_limit, text: "{q.owner.name} has no free worker"}
       - {when: "!q.certain", text: "{q.owner.name} is not keeping up"}
+      - {when: "!has_stopped && is_listener", text: "{q.owner.name} is leaving clients waiting"}
+      - {when: "!has_stopped", text: "{q.owner.name} has unread data"}
       - {when: is_listener, text: "{q.owner.name} has stopped accepting connections"}
       - {when: q.kind == "udp", text: "{q.owner.name} has stopped reading UDP :{q.port}"}
-      - {when: q.serving, text: "{q.owner.name} has stopped reading some connections"}
       - text: "{q.owner.name} has stopped reading"
     resolved: "{q.owner.name} is making progress again"
     cause:
+      - when: q.obstacle == "starting" && q.pid == 1 && q.unit != ""
+        text: systemd is holding {q.address} until {q.unit} has started.
+      - when: q.obstacle == "starting" && q.age != null
+        text: Its newest process started {q.age} s ago, and is not serving {q.address} yet.
+      - when: q.obstacle == "paused"
+        text: Its cgroup is frozen, or a debugger has paused it.
+      - when: at_limit
+        text: Its workers are occupied with earlier requests, which points to {q.limit_setting}.
       - when: "!q.certain"
         text: The queue of {q.address} did not shrink in {int(q.seconds)} s.
       - when: is_listener
-        text: It accepted nothing on {q.address} in {int(q.seconds)} s, with {plural(q.waiting, "connection")} waiting.
+        text: >-
+          It accepted nothing on {q.address} in {int(q.stalled_seconds)} s, with {plural(q.waiting, "connection")}
+          waiting.
       - when: q.kind == "unix-datagram"
-        text: It read none of the datagrams waiting at {q.address} in {int(q.seconds)} s.
-      - text: It read none of the {q.waiting} bytes waiting at {q.address} in {int(q.seconds)} s.
+        text: It read none of the datagrams waiting at {q.address} in {int(q.stalled_seconds)} s.
+      - text: It read none of the {q.waiting} bytes waiting at {q.address} in {int(q.stalled_seconds)} s.
     explanation:
+      - when: q.obstacle == "starting"
+        text: A server can open its socket before it has loaded its application. A restart would repeat the start-up.
+      - when: q.obstacle == "paused"
+        text: A pause is deliberate. The process continues with its state and its clients when it is resumed.
+      - when: at_limit
+        text: A restart would fail the requests in progress, and the workers would fill up again.
       - when: "!q.certain"
         text: >-
           The process may be slow or may have stopped. Either new arrivals could have hidden what it took from the
@@ -63,10 +105,24 @@ findings:
         text: >-
           The process also has data that one of its peers is not taking. If it is waiting for that peer, the peer is the
           cause.
+      - when: q.obstacle == "upstream"
+        text: The process appears to be waiting for a reply from another server, which a restart would not speed up.
+      - when: q.obstacle == "lock"
+        text: One of its threads is waiting for a file lock.
       - when: q.obstacle == "disk"
         text: One of its threads was in uninterruptible sleep (state D), which a restart does not end.
       - when: q.obstacle == "stopped"
-        text: A signal or a debugger has stopped the process.
+        text: A signal has stopped the process.
+      - when: "!q.affects_service"
+        text: >-
+          Nothing shows that the service as a whole has stopped. A session that is waiting for a lock and a slow
+          consumer both leave data unread.
+      - when: q.age == null
+        text: The host's gate or recording is too old to distinguish a stall from a start-up, a pause or a limit.
+      - when: "!has_stopped"
+        text: This is too short to distinguish a stall from a slow request or a pause for garbage collection.
+      - when: q.deadlocked
+        text: Every thread of its workers is waiting for a lock without a timeout, which indicates a deadlock.
       - text: >-
           The socket is open, so the kernel keeps queuing for it, but the process took nothing from the queue. A larger
           buffer or backlog cannot help. The thread that serves the socket may have ended, be deadlocked, or be waiting
@@ -78,6 +134,7 @@ findings:
       waiting_connections: {value: "is_listener ? q.waiting : null", label: Waiting, unit: connections}
       unread_bytes: {value: "is_listener ? null : q.waiting", label: Unread, unit: bytes}
       watched_seconds: {value: q.seconds, label: Watched for, unit: seconds}
+      stalled_seconds: {value: q.stalled_seconds, label: No progress for, unit: seconds}
       longest_wait: {value: "q.longest_wait > 0 ? q.longest_wait : null", label: Longest wait, unit: seconds}
       protocol:
         value: 'q.kind.startsWith("unix") || q.kind.endsWith("outgoing") ? null : dyn(q.kind == "udp" ? "udp" : "tcp")'
@@ -86,7 +143,7 @@ findings:
     inspect:
       - run: ps -L -p {q.pid} -o tid,stat,pcpu,wchan:30,comm
     fixes:
-      - when: restart_helps && q.owner.restart != ""
+      - when: has_stopped && q.owner.restart != ""
         steps:
           - restart: "{q.owner}"
             notes: >-
@@ -99,11 +156,22 @@ findings:
       - when: q.obstacle == "stopped"
         text: If a signal stopped it, resume it
         run: kill -CONT {q.pid}
-      - when: at_own_limit
-        text: It holds exactly {q.accepted} connections, so check its connection limit
+      - when: q.obstacle == "paused"
+        text: Ask whoever paused it to resume it (docker unpause, systemctl thaw, or detach the debugger)
+      - when: q.obstacle == "upstream"
+        text: Find the server that it is waiting for
+        command: show connections pid={q.pid} state=established
+      - when: q.obstacle == "lock"
+        text: Find the process that holds the lock
+        run: cat /proc/locks
+      - when: at_limit
+        text: Find out why its requests are slow. If that is expected, raise {q.limit_setting}
+      - when: q.obstacle in ["", "starting"] && !has_stopped
+        text: Check again in a minute. netdiag compares the queue with this diagnosis
+        command: diagnose progress
       - text: Read its log
         command: tail {q.process}
-      - when: restart_helps
+      - when: has_stopped
         text: Take a thread dump if you need the reason, then restart it
     explains:
       - udp-receive-drops
@@ -114,11 +182,18 @@ findings:
       - accept-queues-uneven
       - backlog-capped
       - clients-not-accepted
+      - server-at-own-limit
       - receiver-stalls
     notes:
       - >-
-        A slow process is not reported. One accepted connection, read or close within five seconds counts as progress, so
-        a server whose every request takes longer can look stalled.
+        A restart is proposed only if the service as a whole has made no progress for a minute, or a signal has stopped
+        all of its workers. It takes five minutes if the service is using CPU, sleeping or handling a request.
+      - >-
+        A start-up, a pause, a file lock, back-pressure, a pending reply from another server, and a worker or connection
+        limit get no restart. A server counts as starting for five minutes, unless it holds a connection or is deadlocked.
+      - >-
+        The duration comes from TCP timers. UDP and unix sockets have none, so they need an earlier diagnosis or sweep
+        within two hours.
       - >-
         A server that is not accepting while data moves on its open connections is busy or at a limit, and is reported as
         `clients-not-accepted`.

@@ -7,6 +7,11 @@ params:
     description: how many dead sockets in one process count as a leak (at least 100)
     default: 100
     min: 100
+  leak_age:
+    type: duration
+    description: how old sockets in CLOSE_WAIT must be for a restart, if they could belong to slow requests
+    default: 5m
+    min: 1
 probes: [socket_fds, left_open]
 
 findings:
@@ -24,8 +29,20 @@ findings:
         siblings.filter(o, o.by_state["close_wait"] > params.many && left_open.close_wait[string(o.pid)] >= 99).size()
       # Connections that share a local port were accepted, so their unread data is requests.
       unread_requests: p.close_wait_unread * 10 >= close_wait * 9
+      is_waiting: >-
+        left_open.stalled.exists(s, s.pid == p.pid && s.affects_service && s.has_clients_waiting
+        && s.obstacle in ["paused", "lock", "peer", "upstream"])
+      is_running_out: p.fd_limit > 0 && 2 * p.sockets >= p.fd_limit
+      # An idle connection pool does not notice that its server has closed, but it does not grow either.
+      may_be_pool: p.close_wait_on_port > 0 && p.close_wait_on_port < 10 && close_wait < 1000
+      oldest_seconds: 'string(p.pid) in left_open.waited ? dyn(left_open.waited[string(p.pid)]) : null'
+      # Requests that are waiting for a database outlast their clients, and hold a connection to it.
+      may_be_requests: >-
+        oldest_seconds != null && oldest_seconds < params.leak_age
+        && (close_wait < 250 || 2 * p.by_state["established"] >= close_wait)
+      needs_restart: is_running_out || !may_be_pool && !may_be_requests
     # A server that is merely slow closes its oldest sockets first.
-    when: close_wait > params.many && left_open.close_wait[string(p.pid)] >= 99
+    when: close_wait > params.many && left_open.close_wait[string(p.pid)] >= 99 && !is_waiting
     severity:
       critical: p.fd_limit > 0 && double(p.sockets) >= 0.95 * double(p.fd_limit)
       else: warning
@@ -66,10 +83,7 @@ findings:
     owner: p.owner
     evidence:
       close_wait: {value: close_wait, label: In CLOSE_WAIT, unit: sockets}
-      oldest_seconds:
-        value: 'string(p.pid) in left_open.waited ? left_open.waited[string(p.pid)] : null'
-        label: Age of the oldest
-        unit: seconds
+      oldest_seconds: {value: oldest_seconds, label: Age of the oldest, unit: seconds}
       gathered_per_hour:
         value: 'p.age > 0.0 ? double(close_wait) * 3600.0 / p.age : 0.0'
         label: Leak rate
@@ -90,11 +104,11 @@ findings:
     inspect:
       - {run: "ss -Htnp state close-wait | grep -cw pid={p.pid}", netns: p.netns}
     fixes:
-      - when: p.owner.restart != ""
+      - when: needs_restart && p.owner.restart != ""
         steps:
           - restart: "{p.owner}"
             notes: This frees the leaked sockets.
-      - when: p.owner.restart == ""
+      - when: needs_restart && p.owner.restart == ""
         steps:
           # A container's PID 1 ignores SIGTERM unless it has a handler.
           - process.terminate: {pid: "{p.pid}", start_time: "{p.start_time}", kill_after: 30}
@@ -114,6 +128,9 @@ findings:
     explains: [descriptor-leak, process-stalled, fd-near-limit, acceptor-out-of-descriptors, tcp-memory-pressure,
       tcp-memory-exhausted]
     notes:
+      - >-
+        Until sockets use half of the descriptor limit, no restart is proposed for what may be an idle connection pool
+        (fewer than 1,000 outgoing connections) or slow requests whose clients left in the last five minutes.
       - "Established connections are not reported as a leak, however many there are."
       - "An overloaded server is slow to close its sockets, but does close them. netdiag takes two samples at least three seconds apart, and reports a leak only if the oldest sockets are still open."
       - If a client disconnects before it is accepted, no process owns the socket yet, so it is not counted.
@@ -132,7 +149,10 @@ findings:
       leaking_processes: >-
         socket_fds.processes.filter(o, o.process == p.process && o.netns == p.netns && o.detached > params.many &&
         left_open.detached[string(o.pid)] >= 99).size()
-    when: p.detached > params.many && left_open.detached[string(p.pid)] >= 99
+      is_waiting: >-
+        left_open.stalled.exists(s, s.pid == p.pid && s.affects_service && s.has_clients_waiting
+        && s.obstacle in ["paused", "lock", "peer", "upstream"])
+    when: p.detached > params.many && left_open.detached[string(p.pid)] >= 99 && !is_waiting
     severity:
       critical: p.fd_limit > 0 && double(p.sockets) >= 0.95 * double(p.fd_limit)
       else: warning
@@ -262,6 +282,8 @@ findings:
     let:
       target: 2 * p.fd_limit
       tables: left_open.tables.filter(t, t.pid == p.pid)
+      # The table is read seconds later, and its contents must be quoted with its own total.
+      descriptors: "has(left_open.tables) && size(tables) > 0 ? tables[0].descriptors : p.descriptors"
     when: p.fd_limit > 0 && double(p.descriptors) >= 0.85 * double(p.fd_limit)
     severity:
       critical: double(p.descriptors) >= 0.95 * double(p.fd_limit)
@@ -270,7 +292,7 @@ findings:
     summary:
       - when: has(left_open.tables) && size(tables) > 0
         text: >-
-          {p.process}[{p.pid}] in {p.netns_label} is using {p.descriptors} of {p.fd_limit} file descriptors, including
+          {p.process}[{p.pid}] in {p.netns_label} is using {descriptors} of {p.fd_limit} file descriptors, including
           {tables[0].contents}
       - text: >-
           {p.process}[{p.pid}] in {p.netns_label} is using {p.descriptors} of {p.fd_limit} file descriptors
@@ -281,7 +303,7 @@ findings:
     resolved: "{p.owner.name} has enough file descriptors again"
     cause:
       - when: has(left_open.tables) && size(tables) > 0
-        text: It is using {p.descriptors} of {p.fd_limit} file descriptors, including {tables[0].contents}.
+        text: It is using {descriptors} of {p.fd_limit} file descriptors, including {tables[0].contents}.
       - text: It is using {p.descriptors} of {p.fd_limit} file descriptors.
     explanation: >-
       At the limit, accept(), socket() and open() fail with "Too many open files". A server that keeps retrying accept()
@@ -289,9 +311,9 @@ findings:
       or pipes.
     owner: p.owner
     evidence:
-      descriptors: {value: p.descriptors, label: Open, unit: file descriptors}
+      descriptors: {value: descriptors, label: Open, unit: file descriptors}
       fd_limit: {value: p.fd_limit, label: Limit, unit: file descriptors}
-      filled: {value: double(p.descriptors) / double(p.fd_limit), label: Usage, unit: share}
+      filled: {value: double(descriptors) / double(p.fd_limit), label: Usage, unit: share}
       sockets: {value: p.sockets, label: Sockets}
       established:
         value: '"established" in p.by_state ? p.by_state["established"] : 0'

@@ -90,7 +90,7 @@ findings:
             notes: "{q.owner.name} is configured for a longer queue ({q.server.source})."
     manual_steps:
       - when: stalled
-        text: Read its log, and restart it unless it is waiting for another server
+        text: Read its log to see whether it is starting, out of workers or waiting for another server
       - when: overloaded && !stalled
         text: >-
           Find out what is holding the server up. If it is only busy, add workers (php-fpm: pm.max_children, gunicorn:

@@ -108,11 +108,10 @@ findings:
     each: failing_flows.listeners
     as: l
     let:
-      # Nobody configures a limit such as 1,987. One connection for each process is the limit of a prefork server.
-      round_number: l.accepted % 50 == 0 || l.accepted % 64 == 0 || l.accepted < 50 && l.accepted % 10 == 0
+      # One connection for each process is the limit of a prefork server.
       one_per_worker: l.workers > 1 && l.accepted in [l.workers, l.workers - 1]
-    when: l.idle && l.accepted > 0 && !l.deserted && (round_number || one_per_worker)
-    severity: critical
+    when: l.idle && l.accepted > 0 && !l.deserted && (l.at_limit || one_per_worker)
+    severity: {warning: l.at_limit || l.seconds >= 30.0, else: info}
     scope: {netns: l.netns, process: l.process, port: l.port, pid: l.pid}
     summary: >-
       {l.name} on :{l.port} in {l.netns_label} is probably at its own connection limit: it holds {l.accepted}
@@ -121,9 +120,9 @@ findings:
     resolved: "{l.name} is accepting connections again"
     cause: "{l.name} is idle and holds exactly {l.accepted} connections, which points to {l.limit_setting}."
     explanation: >-
-      The process is idle, is not accepting connections, and holds a round number of connections or one in each worker.
-      That points to a limit in its configuration: {l.limit_setting}. A longer accept queue would only let more clients
-      wait.
+      The process is idle, is not accepting connections, and has reached a limit that its configuration or log names,
+      or holds one connection in each worker. The setting is {l.limit_setting}. A longer accept queue would only let more
+      clients wait.
     evidence:
       waiting: {value: l.waiting, label: Waiting, unit: connections, proves: true}
       wait_seconds: {value: l.seconds, label: Longest wait, unit: seconds}
@@ -140,7 +139,6 @@ findings:
         netns: l.netns
       - text: "If the connections are legitimate, raise {l.limit_setting}, and reload {l.name}"
     explains:
-      - process-stalled
       - limit-logged
       - clients-not-accepted
       - accept-queue-slow
@@ -153,6 +151,9 @@ findings:
       - >-
         If the server is using CPU and still accepting some connections, it is overloaded rather than at a configured
         limit.
+      - >-
+        Limits are read from the configuration of HAProxy and Redis outside containers, and from any server's log. A
+        server at another limit is reported as `clients-not-accepted`.
       - "A process that has run out of file descriptors is reported as `acceptor-out-of-descriptors`."
     sources: [accept(2), "https://docs.haproxy.org/2.6/configuration.html#4.2-maxconn"]
 
@@ -163,14 +164,12 @@ findings:
     traits: {layer: response, consistent_with: [closed]}
     each: failing_flows.full_servers
     as: s
-    let:
-      round_number: s.accepted % 50 == 0 || s.accepted % 32 == 0
     when: s.attempts > 0
-    # A TLS server that closes first also leaves data unread, so only a round number points to a limit.
-    severity: {critical: round_number, else: info}
+    # A TLS server that closes first also leaves data unread, so the configuration or log must confirm a limit.
+    severity: {critical: s.at_limit, else: info}
     scope: {netns: s.netns, process: s.process, port: s.port, pid: s.pid}
     summary:
-      - when: round_number
+      - when: s.at_limit
         text: >-
           {s.name} on :{s.port} in {s.netns_label} is closing new connections without reading them, with {s.accepted}
           already open, which may be its connection limit ({s.limit_setting}); {s.from_peer} are idle connections
@@ -181,7 +180,7 @@ findings:
     impact: "{s.name} is turning away new clients on :{s.port}"
     resolved: "{s.name} is serving new clients again"
     cause:
-      - when: round_number
+      - when: s.at_limit
         text: >-
           {s.name} holds {s.accepted} connections and may have reached {s.limit_setting}. {s.from_peer} are idle
           connections from {s.peer}.
@@ -220,8 +219,7 @@ findings:
       container_refuses: >-
         is_port_forwarder && failing_flows.flows.exists(f, f.kind == "refused" && f.netns_label != "host")
       at_limit: >-
-        failing_flows.full_servers.exists(o, o.netns == s.netns && o.port == s.port
-        && (o.accepted % 50 == 0 || o.accepted % 32 == 0))
+        failing_flows.full_servers.exists(o, o.netns == s.netns && o.port == s.port && o.at_limit)
     where: '!at_limit && !container_refuses'
     when: s.closed > 0
     whole: true

@@ -227,7 +227,7 @@ findings:
     each: failing_flows.listeners
     as: l
     when: l.waiting > 0
-    severity: warning
+    severity: {warning: l.seconds >= 30.0, else: info}
     scope: {netns: l.netns, process: l.process, port: l.port, pid: l.pid}
     summary:
       - when: l.logged == ""
@@ -260,6 +260,8 @@ findings:
         text: Check what the process's threads are waiting for
         command: show processes pid={l.pid}
         run: "ps -L -p {l.pid} -o tid,stat,pcpu,wchan:30,comm"
+      - when: l.idle && l.accepted > 0
+        text: Compare its {l.accepted} open connections with {l.limit_setting}
     notes:
       - "A server that is merely busy is not reported, as long as it accepts each connection within three seconds."
     sources: [accept(2), ss(8)]

@@ -9,6 +9,7 @@ import resource
 import signal
 import socket
 import sys
+import threading
 import time
 from contextlib import suppress
 from pathlib import Path
@@ -41,7 +42,7 @@ def serve(fault, endpoint, address):
             elif is_broken and fault == "stopped":
                 os.kill(os.getpid(), signal.SIGSTOP)
             elif is_broken:
-                signal.pause()
+                threading.Event().wait()
             elif endpoint.type == socket.SOCK_DGRAM:
                 endpoint.sendto(*endpoint.recvfrom(100))
             else:

@@ -86,7 +86,7 @@ UNMANAGED_LEAKER = """
 import os, socket, signal, struct
 server = socket.create_server(("127.0.0.1", 0), backlog=100)
 kept = []
-for n in range(150):
+for n in range(300):
     client = socket.create_connection(server.getsockname())
     kept.append(server.accept()[0]); client.close()
 open("/proc/self/comm", "w").write("stray")

@@ -52,7 +52,7 @@ async def test_the_only_cause_is_cured_by_its_restart(fleet: Fleet, tmp_path: Pa
     try:
         await run(START.format(program=shlex.quote(PROGRAM), init_script=shlex.quote(INIT_SCRIPT), fault=fault))
         async with open_session(fleet, tmp_path) as session:
-            report = await session.diagnose("node-1", *PLAYBOOKS)
+            report = await session.diagnose("node-1", *PLAYBOOKS, stall="1s")
             assert [finding.id for finding in report.findings if finding.explained_by is None] == [cause]
             assert await run("tail -n 1 clients.out") == "failed"
             record = await session.apply_fix(report, cause)

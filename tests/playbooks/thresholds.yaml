@@ -266,10 +266,13 @@ accept-queue-overflow:
   exempt:
     max(4096, 2 * q.send_q): the new value of somaxconn, which always exceeds the backlog
 accept-queue-slow:
-  given: {q: {recv_q: 100, send_q: 128, accepted_per_second: 10.0, wait: X}}
+  given: {q: {recv_q: 20, send_q: 128, accepted_per_second: 10.0, wait: X}}
   pairs:
     - {4.99: healthy, 5.01: warning}
-    - {q.accepted_per_second: 0.0, 9.99: healthy, 10.01: warning}
+    - {q.accepted_per_second: 0.0, 9.99: healthy, 10.01: info}
+    - {q.accepted_per_second: 0.0, 29.9: info, 30.0: warning}
+    - {q.wait: 40.0, q.accepted_per_second: X, 0.99: warning, 1.0: critical}
+    - {q.wait: 20.0, q.accepted_per_second: 0.0, q.recv_q: X, 63: info, 64: warning}
     - {29.9: warning, 30.0: critical}
     - {q.wait: 10.0, q.recv_q: X, 128: warning, 129: critical}
 accept-queue-near-full:
@@ -558,57 +561,59 @@ limit-logged:
   pairs:
     - {l: *aged, failing_flows.earlier_limits: [*aged], 599.0: info, 601.0: healthy}
 server-turns-clients-away:
-  given: {s: {attempts: 3, accepted: 100}}
+  given: {s: {attempts: 3, at_limit: true}}
   pairs:
     - {s.attempts: X, 0: healthy, 1: critical}
-    - {s.accepted: X, 149: info, 150: critical}
-    - {s.accepted: X, 1023: info, 1024: critical}
 server-closes-connections:
   given: {failing_flows.full_servers: [], s: {netns: ns, process: nginx, port: 80, closed: 6, attempts: 10, internal: true, logged: ""}}
   pairs:
     - {s.logged: full, s.closed: X, 0: healthy, 1: warning}
     - {s.closed: X, 5: info, 6: warning}
-    - {failing_flows.full_servers: [{netns: ns, port: 80, accepted: X}], 149: warning, 150: healthy}
-    - {failing_flows.full_servers: [{netns: ns, port: 80, accepted: X}], 1023: warning, 1024: healthy}
 transfer-fills-queue:
   pairs:
     - {t: {sending: true, others: 10, delayed: X}, 5: info, 6: warning}
 server-at-own-limit:
-  given: {l: {idle: true, deserted: false, workers: 1}}
+  given: {l: {idle: true, deserted: false, workers: 1, at_limit: false, seconds: 40.0}}
   pairs:
-    - {l.accepted: X, 0: healthy, 10: critical}
-    - {l.accepted: X, 40: critical, 60: healthy}
-    - {l.accepted: X, 149: healthy, 150: critical}
-    - {l.accepted: X, 127: healthy, 128: critical}
-    - {l.accepted: 1, l.workers: X, 1: healthy, 2: critical}
-    - {l.workers: 7, l.accepted: X, 5: healthy, 6: critical}
-  exempt:
-    l.accepted < 50: every limit between the multiples 40 and 60 gives the same result
+    - {l.at_limit: true, l.accepted: X, 0: healthy, 1: warning}
+    - {l.accepted: 1, l.workers: X, 1: healthy, 2: warning}
+    - {l.workers: 7, l.accepted: X, 5: healthy, 6: warning}
+    - {l.workers: 7, l.accepted: 6, l.seconds: X, 29.9: info, 30.0: warning}
+clients-not-accepted:
+  pairs:
+    - {l: {waiting: 4, seconds: X}, 29.9: info, 30.0: warning}
 
 # progress
 process-stalled:
   given:
-    siblings: [{inode: 5}]
-    q: {inode: 5, has_clients_waiting: true, kind: tcp-listener, waiting: 9, accepted: 0, certain: true, obstacle: "",
+    reported: {inode: 5}
+    q: {inode: 5, has_clients_waiting: true, kind: tcp-listener, waiting: 9, certain: true, obstacle: "", age: 900,
+        affects_service: true, busy: false, overflowed: false, stalled_seconds: 90.0, longest_wait: 0, never_read: 0,
         owner: {kind: unit, restart: unit, restart_unit: shop}}
   pairs:
     - {q.waiting: X, 0: healthy, 1: critical}
-    - {q.accepted: X, 0: offer 1, 10: no offer 1}
-    - {q.accepted: X, 40: no offer 1, 60: offer 1}
-    - {q.accepted: X, 149: offer 1, 150: no offer 1}
-    - {q.accepted: X, 127: offer 1, 128: no offer 1}
-  exempt:
-    q.accepted < 50: every limit between the multiples 40 and 60 gives the same result
+    - {q.stalled_seconds: X, 29.9: info, 30.0: warning}
+    - {q.stalled_seconds: X, 59.9: no offer 1, 60.0: offer 1}
+    - {q.busy: true, q.stalled_seconds: X, 299.0: warning, 300.0: critical}
 
 # socket-fds
 close-wait-leak:
-  given: {p: {pid: 7, fd_limit: 1000, sockets: 500, by_state: {close_wait: 500}}, left_open.close_wait.7: 100}
+  given: {p: {pid: 7, fd_limit: 1000, sockets: 400, by_state: {close_wait: 300, established: 0},
+              close_wait_on_port: 300, owner: {restart: unit, restart_unit: shop}},
+          left_open.close_wait.7: 100, is_waiting: false, oldest_seconds: 5.0}
   pairs:
+    - {p.by_state.close_wait: X, 249: no offer 1, 250: offer 1}
+    - {p.by_state.established: X, 149: offer 1, 150: no offer 1}
+    - {p.by_state.established: 150, oldest_seconds: X, 299.0: no offer 1, 300.0: offer 1}
+    - {p.close_wait_on_port: X, 0: offer 1, 1: no offer 1}
+    - {p.close_wait_on_port: X, 9: no offer 1, 10: offer 1}
+    - {p.close_wait_on_port: 1, p.by_state.close_wait: X, 999: no offer 1, 1000: offer 1}
+    - {p.close_wait_on_port: 1, p.sockets: X, 499: no offer 1, 500: offer 1}
     - {p.by_state.close_wait: X, 100: healthy, 101: warning}
     - {left_open.close_wait.7: X, 98: healthy, 99: warning}
     - {p.sockets: X, 949: warning, 950: critical}
 tcp-socket-leak:
-  given: {p: {pid: 7, fd_limit: 1000, sockets: 500, detached: 500}, left_open.detached.7: 100}
+  given: {p: {pid: 7, fd_limit: 1000, sockets: 500, detached: 500}, left_open.detached.7: 100, is_waiting: false}
   pairs:
     - {p.detached: X, 100: healthy, 101: warning}
     - {left_open.detached.7: X, 98: healthy, 99: warning}

@@ -5,9 +5,12 @@
 Each case is a process with that name. Its clients run in a child process named "client".
 """
 
+import ctypes
+import fcntl
 import itertools
 import os
 import resource
+import signal
 import socket
 import subprocess
 import sys
@@ -38,8 +41,8 @@ def repeat(seconds, function):
     threading.Thread(target=loop, daemon=True).start()
 
 
-def serve(family, socket_type, client, backlog=8):
-    """Open a socket, and start `client` with a function that connects to it. The server has a timer, as most do."""
+def serve(family, socket_type, client, backlog=8, *, has_timer=True):
+    """Open a socket, and start `client` with a function that connects to it. Most servers have a timer."""
     server = socket.socket(family, socket_type)
     server.bind(("127.0.0.1", 0) if family == socket.AF_INET else f"\0server-{os.getpid()}")
     if socket_type == socket.SOCK_STREAM:
@@ -57,7 +60,8 @@ def serve(family, socket_type, client, backlog=8):
         client(connect)
 
     fork("client", start_client)
-    repeat(0.2, lambda: None)
+    if has_timer:
+        repeat(0.2, lambda: None)
     kept.append(server)
     return server
 
@@ -153,6 +157,41 @@ def passed_on():
     kept.append(subprocess.Popen(["sleep", "120"], stdin=server))
 
 
+def wait_in_request(wait):
+    connection = serve(socket.AF_INET, socket.SOCK_STREAM, send_requests, 500, has_timer=False).accept()[0]
+    connection.recv(100)
+    wait()
+
+
+def wait_for_file_lock():
+    path = f"/proc/self/fd/{os.memfd_create('lock')}"
+    for _ in range(2):
+        fcntl.flock(os.open(path, os.O_RDONLY), fcntl.LOCK_EX)
+
+
+def wait_for_reply():
+    database = socket.create_server(("127.0.0.1", 0))
+    connection = socket.create_connection(database.getsockname())
+    session = database.accept()[0]
+    time.sleep(0.1)
+    connection.send(b"query")
+    session.recv(100)
+    connection.recv(100)
+
+
+def stop_for_debugger():
+    ctypes.CDLL(None).ptrace(0, 0, 0, 0)  # PTRACE_TRACEME
+    signal.raise_signal(signal.SIGTRAP)
+
+
+WAITS = {
+    "deadlock": lambda: threading.Event().wait(),
+    "timed-wait": lambda: threading.Event().wait(100),
+    "signal": lambda: signal.raise_signal(signal.SIGSTOP),
+    "file-lock": wait_for_file_lock,
+    "upstream": wait_for_reply,
+    "debugger": stop_for_debugger,
+}
 TCP, UNIX = socket.AF_INET, socket.AF_UNIX
 CASES = {
     "tcp-accept": lambda: listener(TCP, 0),
@@ -182,6 +221,9 @@ CASES = {
 if __name__ == "__main__":
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     for case in sys.argv[2:]:
-        fork(case, CASES[case])
+        if case in WAITS:
+            fork(case, wait_in_request, WAITS[case])
+        else:
+            fork(case, CASES[case])
     time.sleep(4)
     subprocess.run(sys.argv[1].split(), check=True)

@@ -24,14 +24,14 @@ from tests.shells import EACH_SYSTEM, SHELLS, SYSTEMS
 pytestmark = pytest.mark.needs("namespaces", "ss")
 
 STALLED = {
-    "tcp-accept": "has stopped accepting connections on 127.0.0.1:",
-    "unix-accept": "has stopped accepting connections on @server-",
-    "tcp-read": "has stopped reading 1 connection on 127.0.0.1:",
-    "udp-read": "has stopped reading UDP 127.0.0.1:",
-    "unix-read": "has stopped reading 1 connection on @server-",
-    "dgram-read": "has stopped reading the unix socket @server-",
+    "tcp-accept": "is not yet accepting connections on 127.0.0.1:",
+    "unix-accept": "is not yet accepting connections on @server-",
+    "tcp-read": "is not reading 1 connection on 127.0.0.1:",
+    "udp-read": "is not reading UDP 127.0.0.1:",
+    "unix-read": "is not reading 1 connection on @server-",
+    "dgram-read": "is not reading the unix socket @server-",
     "loop-blocked": "connections on 127.0.0.1:",
-    "sleep": "has stopped reading UDP 127.0.0.1:",
+    "sleep": "is not reading UDP 127.0.0.1:",
 }
 LEAKS = {
     "leak-pipes": " pipes",
@@ -42,7 +42,9 @@ LEAKS = {
 WORKING = [name for name in progress_servers.CASES if name not in {*STALLED, *LEAKS, "inetd"}]
 
 
-def diagnose(system: str, directory: Path, cases: Iterable[str], max_sockets: int = 20_000) -> HostReport:
+def diagnose(
+    system: str, directory: Path, cases: Iterable[str], max_sockets: int = 20_000, **params: str
+) -> HostReport:
     shell, awk = SYSTEMS[system]
     (directory / "awk").symlink_to(shutil.which(awk))
     probes = with_dependencies(["left_open", "listen_queues"], catalog())
@@ -54,13 +56,13 @@ def diagnose(system: str, directory: Path, cases: Iterable[str], max_sockets: in
     result = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=100, check=True)
     outcomes = parse_output(result.stdout, probes, nonce=NONCE, root=True)
     snapshot = Snapshot("host", datetime.now(UTC), 4.0, "key", outcomes)
-    report = diagnose_snapshot([load_shipped()["progress"], load_shipped()["socket-fds"]], snapshot, {})
+    report = diagnose_snapshot([load_shipped()["progress"], load_shipped()["socket-fds"]], snapshot, params)
     assert report.undecided == ()
     return report
 
 
-def summarize_critical(report: HostReport, finding_id: str) -> dict[str, str]:
-    findings = (item for item in report.findings if item.id == finding_id and item.severity is Severity.CRITICAL)
+def summarize_certain(report: HostReport, finding_id: str) -> dict[str, str]:
+    findings = (item for item in report.findings if item.id == finding_id and "is behind" not in item.summary)
     return {finding.scope["process"]: finding.summary for finding in findings}
 
 
@@ -68,7 +70,7 @@ def summarize_critical(report: HostReport, finding_id: str) -> dict[str, str]:
 def test_stopped_and_leaking_processes_are_named_with_their_sockets(system: str, tmp_path: Path) -> None:
     report = diagnose(system, tmp_path, [name for name in progress_servers.CASES if name not in WORKING])
     for finding_id, expected in (("process-stalled", STALLED), ("descriptor-leak", LEAKS)):
-        summaries = summarize_critical(report, finding_id)
+        summaries = summarize_certain(report, finding_id)
         assert summaries.keys() == expected.keys()
         assert [summaries[name] for name, words in expected.items() if words not in summaries[name]] == []
 
@@ -76,7 +78,9 @@ def test_stopped_and_leaking_processes_are_named_with_their_sockets(system: str,
 @pytest.mark.parametrize("system", EACH_SYSTEM)
 def test_slow_and_loaded_processes_are_neither_stopped_nor_leaking(system: str, tmp_path: Path) -> None:
     report = diagnose(system, tmp_path, WORKING)
-    assert summarize_critical(report, "process-stalled") == summarize_critical(report, "descriptor-leak") == {}
+    # The proxy's backend, a "client", really reads nothing.
+    assert summarize_certain(report, "process-stalled").keys() <= {"client"}
+    assert summarize_certain(report, "descriptor-leak") == {}
     (full,) = (item for item in report.findings if item.scope["process"] == "many-clients")
     assert (full.id, full.offers) == ("fd-near-limit", ())
     assert " TCP connections from 127.0.0.1" in full.short
@@ -85,3 +89,20 @@ def test_slow_and_loaded_processes_are_neither_stopped_nor_leaking(system: str, 
 def test_listeners_are_watched_among_too_many_connections_to_list(tmp_path: Path) -> None:
     report = diagnose(next(iter(SYSTEMS)), tmp_path, ["tcp-accept", "tcp-read"], max_sockets=1)
     assert [(item.id, item.scope["process"]) for item in report.findings] == [("process-stalled", "tcp-accept")]
+
+
+@pytest.mark.parametrize("system", EACH_SYSTEM)
+def test_only_a_deadlock_and_a_stop_signal_are_critical(system: str, tmp_path: Path) -> None:
+    report = diagnose(system, tmp_path, progress_servers.WAITS, stall="5s")
+    expected = {
+        "deadlock": (True, "indicates a deadlock"),
+        "signal": (True, "A signal has stopped"),
+        "timed-wait": (False, "too short"),
+        "file-lock": (False, "waiting for a file lock"),
+        "upstream": (False, "a reply from another server"),
+        "debugger": (False, "A pause is deliberate"),
+    }
+    findings = {finding.scope["process"]: finding for finding in report.findings}
+    for name, (is_critical, words) in expected.items():
+        assert words in findings[name].cause
+        assert (findings[name].severity is Severity.CRITICAL) == is_critical, name

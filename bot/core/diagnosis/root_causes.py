@@ -92,11 +92,22 @@ def _applies_to(cause: Finding, symptom: Finding) -> bool:
         return False
     if "ends_at" in cause.evidence and "local" in symptom.scope and not _ends_at_socket(cause, symptom):
         return False
+    if "stalled" in cause.evidence and not _shares_stalled_port(cause, symptom):
+        return False
     explains_only_clients = (
         "client_pods" in cause.evidence and _namespace_of(cause) is None and _namespace_of(symptom) is not None
     )
     shared_scope_keys = (cause.scope.keys() & symptom.scope.keys()) - VOLATILE_KEYS
     return scopes_agree(cause.scope, symptom.scope) and (not explains_only_clients or bool(shared_scope_keys))
+
+
+def _shares_stalled_port(stall: Finding, symptom: Finding) -> bool:
+    """Several services can run the same program, so a process name does not identify the one that has stalled."""
+    port = str(symptom.scope.get("port") or symptom.scope.get("local", "")).rpartition(":")[2]
+    addresses = stall.evidence["stalled"]
+    if not port.isdecimal() or not isinstance(addresses, list | tuple):
+        return True
+    return any(str(address).endswith(f":{port}") for address in addresses)
 
 
 def _ends_at_socket(flow: Finding, socket: Finding) -> bool:

@@ -13,6 +13,7 @@ from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.core.visit.totals import Comparison
 from bot.engine.diagnosis.dropped_senders import add_asymmetric_senders
 from bot.engine.diagnosis.observe import HostReader
+from bot.engine.diagnosis.queue_history import add_queue_history
 from bot.engine.diagnosis.totals_loader import TotalsLoader
 from bot.engine.diagnosis.traffic_history import VariantReader, compare_traffic
 from bot.engine.ports.clock import Clock
@@ -46,9 +47,10 @@ class ComparingReader:
             # The outage is reported once for the whole run, when it cannot be stored.
             log.debug("totals.not.read", host=host.name, why=str(error))
             return visit
-        return await compare_traffic(
+        visit = await compare_traffic(
             self.reader, host, visit, Comparison([totals.unpack() for totals in stored_totals], self.sweep)
         )
+        return add_queue_history(visit)
 
 
 async def add_stored_events(

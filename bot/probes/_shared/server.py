@@ -30,7 +30,9 @@ def define_config_reader(pick_statements: str) -> str:
     return read_script(__name__, "server_config.sh", MAX_STATEMENTS=MAX_STATEMENTS, READ_SERVER_CONFIG=read_files)
 
 
-PRINT_SERVER_CONFIG = UNPRIVILEGED + define_config_reader(read_script(__name__, "server_config.pick_statements.awk"))
+SERVER_CONFIG_READER = define_config_reader(read_script(__name__, "server_config.pick_statements.awk"))
+"""For a script that already has the functions of `UNPRIVILEGED`."""
+PRINT_SERVER_CONFIG = UNPRIVILEGED + SERVER_CONFIG_READER
 """Defines the shell function `print_server_config PID`."""
 UNLIMITED = 2**31 - 1
 
@@ -76,6 +78,9 @@ class _Software:
     """Whether it calls listen() on a socket that it inherits from systemd."""
     has_defaults: bool = False
     """Whether its sections inherit statements from `defaults` sections, as in HAProxy."""
+    connection_limit: str = ""
+    """A pattern whose group is its maximum number of connections."""
+    default_connection_limit: int = 0
 
 
 _SOFTWARE = (
@@ -94,10 +99,19 @@ _SOFTWARE = (
         listen=r"bind +(\S+)",
         section="frontend|listen|backend|defaults|global|peers|log-forward|ring",
         has_defaults=True,
+        connection_limit=r"\bmaxconn +(\d{1,9})",
     ),
     # The default of php-fpm depends on its version.
     _Software("php-fpm.*", "listen.backlog", None, (r"listen\.backlog *= *(-?\d+)",), r"listen *= *(\S+)", r"\["),
-    _Software("(redis|valkey)-server", "tcp-backlog", 511, (r"tcp-backlog +(\d+)",), r"(?:port|unixsocket) +(\S+)"),
+    _Software(
+        "(redis|valkey)-server",
+        "tcp-backlog",
+        511,
+        (r"tcp-backlog +(\d+)",),
+        r"(?:port|unixsocket) +(\S+)",
+        connection_limit=r"^maxclients +(\d{1,9})",
+        default_connection_limit=10_000,
+    ),
     _Software("gunicorn.*", "--backlog", 2048, (r"backlog *= *(\d+)",), listens_again=True),
     _Software("uvicorn", "--backlog", listens_again=True),
     _Software("postgres|postmaster", "max_connections (the backlog is about twice that)"),
@@ -165,7 +179,7 @@ def describe_server(
         fields |= {"pid": 0, "process": unit_stem, "unit": socket_unit.service}
     process = fields.get("process", "")
     unit = fields.get("unit", "")
-    software = next((software for software in _SOFTWARE if re.fullmatch(software.process, process)), _UNKNOWN_SOFTWARE)
+    software = _find_software(process)
     if socket_unit is not None and not software.listens_again:
         return fields | {"server": _describe_socket_unit(socket_unit)}
     statements = configs.get(pid, ())
@@ -233,6 +247,26 @@ def _find_backlog(software: _Software, statements: Sequence[Statement], local_ad
     if relevant_statements and software.default:
         return (software.default, "its default")
     return (None, "")
+
+
+def list_connection_limits(process: str, statements: Sequence[Statement], local_addresses: Sequence[str]) -> list[int]:
+    """The configured limits on the connections to these sockets. They are read for HAProxy and Redis."""
+    software = _find_software(process)
+    if not software.connection_limit or Statement("", 0, "files") not in statements:
+        return []
+    sections = _split_sections(software, statements)
+    limits = []
+    for section in inherit_defaults(sections) if software.has_defaults else sections:
+        is_global = any(statement.text == "global" for statement in section)
+        if is_global or any(_listens_at(software, section, address) for address in local_addresses):
+            matches = (re.search(software.connection_limit, statement.text) for statement in section)
+            values = [int(match[1]) for match in matches if match]
+            limits.append(values[-1] if values else software.default_connection_limit)
+    return [limit for limit in limits if limit]
+
+
+def _find_software(process: str) -> _Software:
+    return next((software for software in _SOFTWARE if re.fullmatch(software.process, process)), _UNKNOWN_SOFTWARE)
 
 
 def _split_sections(software: _Software, statements: Sequence[Statement]) -> Iterator[Sequence[Statement]]:

@@ -1,11 +1,11 @@
-# Reduces a server's configuration to its sections, addresses and backlog settings, and prints "include PATTERN" lines.
+# Reduces a server's configuration to its sections, addresses and limits, and prints "include PATTERN" lines.
 #
-# Only the words that decide the backlog are kept, because the rest of a statement may be a secret.
+# Only the words that decide a limit are kept, because the rest of a statement may be a secret.
 
 # Returns the part of the text that matches, or "".
 function matched(text, pattern) { return match(text, pattern) ? substr(text, RSTART, RLENGTH) : "" }
 
-# Returns the part of a statement that affects the backlog, or "".
+# Returns the part of a statement that affects the backlog or the connection limit, or "".
 function reduce(text,   head) {
   if (text ~ /^\[/) return "["
   if (text ~ /^(backend|global|peers|log-forward|ring)( |$)/) return matched(text, "^[a-z-]+")
@@ -17,6 +17,7 @@ function reduce(text,   head) {
     if (text ~ /^[^ =]+[ =]+-?[0-9]+( +[a-z][a-z0-9_]*(=[^ ]*)?)*$/) return matched(text, "^[^ =]+[ =]+-?[0-9]+")
     return "unknown" # a variable or an expression
   }
+  if (text ~ /^maxclients /) return matched(text, "^maxclients +[0-9]+")
   head = matched(text, "^(listen|bind|port|unixsocket)[ =]+[^ ]+")
   if (head == "") return substr(matched(text, " backlog=-?[0-9]+"), 2) # nginx's directive may continue on this line
   return substr(head, 1, 200) matched(text, " backlog[ =]+-?[0-9]+") matched(text, " maxconn +[0-9]+") \

@@ -30,3 +30,12 @@ print_server_config() {
         if (!complete && software != "other") print "config :0:incomplete"
       }'
 }
+
+# Like print_server_config, but prints nothing unless the server's connection limit can be read.
+# Arguments: pid.
+print_connection_limits() (
+  read -r name 2>/dev/null <"/proc/$1/comm" || exit 0
+  case $name in haproxy | redis-server | valkey-server) ;; *) exit 0 ;; esac
+  may_read configuration >/dev/null || exit 0
+  print_server_config "$1"
+)

@@ -11,6 +11,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from bot.core.hosts.address import is_internal
 from bot.core.text import format_first_names
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
+from bot.probes._shared.limit_settings import mentions_limit
+from bot.probes._shared.server import ServerConfigs, list_connection_limits, split_server_configs
 from bot.probes._shared.sockets import SocketGroup, parse_socket_address
 from bot.probes._shared.text import explain_inaccessible, get_known_facts, require_evidence, split_inaccessible
 from bot.probes.failing_flows.facts import (
@@ -66,6 +68,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
     if not text.startswith("read "):
         raise ParseError(f"expected the number of namespaces, got {text[:60]!r}")
     lines, log_fields = split_logs(text, get_engines(other_facts))
+    text, configs = split_server_configs("\n".join(lines))
+    lines = text.rstrip("\n").split("\n")
     rows_by_netns, unreplied_entries = parse_rows(line for line in lines[1:] if not _WORKING_LINE.fullmatch(line))
     working_destinations = {
         (str(parse_socket_address(row[1])), int(row[2], 16)) for row in map(_WORKING_LINE.fullmatch, lines) if row
@@ -88,7 +92,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
         scope = scopes.get(netns) or NamespaceScope(netns, labels[netns], 0)
         for group in rows.groups.values():
             if group.kind == "waiting":
-                stalled_listeners.append(_build_stalled_listener(scope, group, rows))
+                stalled_listeners.append(_build_stalled_listener(scope, group, rows, configs))
             elif flow := _evaluate_sockets(scope, group, rows, other_facts):
                 flows.append(flow)
         flows += filter(
@@ -99,7 +103,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
             working_destinations |= list_working(rows)
         unanswered_flows += _list_unanswered(scope, rows)
         flows += _list_waiting_dns_flows(scope, rows)
-        full_servers += _list_full_servers(scope, rows)
+        full_servers += _list_full_servers(scope, rows, configs)
         closing_servers += _list_closing_servers(scope, rows)
         queued_transfers += _list_queued(scope, rows)
         limited_transfers += {
@@ -274,7 +278,15 @@ def _deduplicate(flows: Sequence[FailingFlow]) -> list[FailingFlow]:
     return list(unique.values())
 
 
-def _build_stalled_listener(scope: NamespaceScope, group: SocketGroup, rows: NamespaceRows) -> StalledListener:
+def _is_at_limit(pid: int, port: int, accepted: int, rows: NamespaceRows, configs: ServerConfigs) -> bool:
+    addresses = [f"{address}:{port}" for address, listening_port in rows.listeners if listening_port == port]
+    limits = list_connection_limits(rows.process_name(pid), configs.get(pid, ()), addresses)
+    return accepted in limits or mentions_limit(rows.log_message_by_pid.get(pid, ""))
+
+
+def _build_stalled_listener(
+    scope: NamespaceScope, group: SocketGroup, rows: NamespaceRows, configs: ServerConfigs
+) -> StalledListener:
     pids = sorted(rows.acceptor_pids_by_port.get(group.port, ()))
     samples = [rows.processes.get(pid, []) for pid in pids]
     is_sampled = bool(pids) and all(len(states) > 1 for states in samples)
@@ -290,6 +302,7 @@ def _build_stalled_listener(scope: NamespaceScope, group: SocketGroup, rows: Nam
         pid=pids[0] if pids else 0,
         workers=len(pids),
         deserted=group.port in rows.deserted_ports,
+        at_limit=any(_is_at_limit(pid, group.port, group.accepted, rows, configs) for pid in pids),
         idle=are_all_asleep and sum(states[-1].cpu_ticks - states[0].cpu_ticks for states in samples) <= MAX_IDLE_TICKS,
         logged=next((rows.log_message_by_pid[pid] for pid in pids if pid in rows.log_message_by_pid), ""),
     )
@@ -340,7 +353,7 @@ def _list_queued(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[QueuedT
         )
 
 
-def _list_full_servers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[FullServer]:
+def _list_full_servers(scope: NamespaceScope, rows: NamespaceRows, configs: ServerConfigs) -> Iterator[FullServer]:
     """The servers that get most of the namespace's new connections, and keep none of them."""
     arrivals = [packets for packets in rows.observed_packets if packets.kind == "attempted"]
     for port, samples in rows.connections.items():
@@ -356,6 +369,7 @@ def _list_full_servers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[F
                 port=port,
                 process=rows.process_name(last_sample.pid),
                 attempts=attempts,
+                at_limit=_is_at_limit(last_sample.pid, port, last_sample.accepted, rows, configs),
                 **last_sample._asdict(),
             )
 

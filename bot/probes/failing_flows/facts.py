@@ -10,17 +10,12 @@ from bot.core.visit.probe import NULL_MEANS_ABSENT, PartialFacts
 from bot.core.visit.units import Bytes, Milliseconds, PerSecond, Seconds
 from bot.probes._shared.derived import DerivedFacts
 from bot.probes._shared.flow_labels import format_endpoint
+from bot.probes._shared.limit_settings import name_accept_limit
 from bot.probes._shared.logs.errors import LoggedError
 from bot.probes._shared.logs.gaps import GapReason, LogGap, describe_gaps
 
 _DNS_PORT = 53
 _OUTCOME_BY_KIND = {"dns": "unanswered", "half-open": "stuck half-open", "unroutable": "dropped with no route back"}
-_ACCEPT_LIMIT_BY_PROCESS = {
-    "haproxy": "the global or frontend maxconn",
-    "apache2": "MaxRequestWorkers",
-    "httpd": "MaxRequestWorkers",
-    "nginx": "worker_connections",
-}
 _CLIENT_LIMIT_BY_PROCESS = {"nginx": "worker_connections", "memcached": "its -c option"}
 
 
@@ -140,6 +135,8 @@ class StalledListener(DerivedFacts):
     """The known phrases in the server's last log messages about a limit or a network error, of any age, or empty."""
     deserted: bool = False
     """Whether the clients of all the connections that it holds have left."""
+    at_limit: bool = False
+    """Whether `accepted` equals a limit in its configuration, or its last logged error is about such a limit."""
 
     @computed_field
     @property
@@ -151,9 +148,7 @@ class StalledListener(DerivedFacts):
     @property
     def limit_setting(self) -> str:
         """The setting at which this program stops accepting connections, such as "MaxRequestWorkers"."""
-        if self.process.startswith("php-fpm"):
-            return "pm.max_children"
-        return _ACCEPT_LIMIT_BY_PROCESS.get(self.process, "its maximum number of connections or workers")
+        return name_accept_limit(self.process)
 
 
 class ClosingServer(DerivedFacts):
@@ -237,6 +232,8 @@ class FullServer(DerivedFacts):
     """The client with the most idle connections."""
     from_peer: int
     """Idle connections of that client."""
+    at_limit: bool = False
+    """Whether `accepted` equals a limit in its configuration, or its last logged error is about such a limit."""
 
     @computed_field
     @property

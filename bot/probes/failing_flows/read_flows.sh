@@ -35,6 +35,14 @@ check_replies() {
   done
 }
 
+# Prints the configuration of the servers that may be at their connection limit.
+# Arguments: rows.
+print_limits() {
+  for server_pid in $(printf '%s\n' "$1" | awk '/^(acceptor|held) / && $NF > 0 && !seen[$NF]++ { print $NF }'); do
+    print_connection_limits "$server_pid"
+  done
+}
+
 # Prints a namespace's failing connections and their processes.
 read_namespace() {
   namespace=$1 namespace_pid=$2 symptoms=$3
@@ -68,6 +76,7 @@ read_namespace() {
   rows=$(list_sockets holders)
   printf '%s\n' "$rows"
   print_processes "$rows"
+  case $rows in *"group waiting "* | *"held "*) print_limits "$rows" ;; esac
   case $rows in
     *"group waiting "*)
       sleep 0.3

@@ -1,5 +1,6 @@
 """Builds the shell program of the `failing_flows` probe: `GATHER` selects the namespaces, and `SCRIPT` reads them."""
 
+from bot.core.visit.compact import compact_script
 from bot.core.visit.probe import Gather
 from bot.core.visit.quotes import QUOTED_LINE_KEYWORD
 from bot.core.visit.records import RECORD_FUNCTIONS
@@ -7,6 +8,7 @@ from bot.core.visit.scripts import read_script
 from bot.probes._shared.conntrack import LIST_CONNTRACK
 from bot.probes._shared.flow import HEX_ADDRESS
 from bot.probes._shared.logs.script import CACHE_SEARCHES, LOG_FUNCTIONS, PROCESS_LOGS, SEARCH_LOGS
+from bot.probes._shared.server import SERVER_CONFIG_READER
 from bot.probes._shared.sockets import ADD_HOLDERS, GROUP_SOCKETS
 from bot.probes._shared.text import EXPECT_OUTPUT, REPORT_INACCESSIBLE, require_tools
 
@@ -48,7 +50,8 @@ FLOW_FUNCTIONS = (
         "watch.sh",
         MAX_LISTENING=8,
         GROUP_SOCKETS=GROUP_SOCKETS,
-        LISTEN_FOR_ERRORS=read_script(__name__, "host/listen_for_errors.py"),
+        # A gate host gets scripts as they are written, and this probe is close to the size limit of a variable.
+        LISTEN_FOR_ERRORS=compact_script(read_script(__name__, "host/listen_for_errors.py")),
     )
 )
 """Shell functions. They need those of `UNPRIVILEGED`."""
@@ -57,6 +60,7 @@ SCRIPT = (
     + REPORT_INACCESSIBLE
     + LIST_CONNTRACK
     + READ_LOGS
+    + SERVER_CONFIG_READER
     + read_script(
         __name__,
         "read_flows.sh",

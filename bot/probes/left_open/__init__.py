@@ -12,9 +12,11 @@ from typing import Any
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, Probe, Reading, Sampling
 from bot.probes._shared.cgroup import parse_cgroup
+from bot.probes._shared.server import split_server_configs
 from bot.probes._shared.text import decode_socket, format_socket, parse_number, parse_process_files
 from bot.probes._shared.workload import describe_process
 from bot.probes.left_open.facts import DescriptorGroup, DescriptorTable, LeftOpenFacts, StalledQueue
+from bot.probes.left_open.obstacles import explain_queue
 from bot.probes.left_open.script import GATHER, MIN_COPIES, MIN_INTERVAL_SECONDS, SCRIPT
 from bot.probes.netns import label_namespaces
 
@@ -27,14 +29,16 @@ _STALLED_ROW = re.compile(
     rf"(?P<longest_wait>{_NUMBER}) (?P<sockets>{_NUMBER}) (?P<never_read>{_NUMBER}) (?P<waiting>{_NUMBER}) "
     rf"(?P<accepted>{_NUMBER}) flags=(?P<flags>[a-z,]*) (?P<address>.+)"
 )
+_SERVICE_ROW = re.compile(
+    rf"service (?P<inode>{_NUMBER}) (?P<workers>{_NUMBER}) (?P<age>{_NUMBER}) (?P<connections>{_NUMBER}) "
+    rf"(?P<requests>{_NUMBER}) (?P<position>{_NUMBER})"
+)
 _TABLE_ROW = re.compile(rf"table {' '.join([f'({_NUMBER})'] * 6)} ({_SECONDS})")
 _GROUP_ROW = re.compile(
     rf"descriptors (?P<count>{_NUMBER}) (?P<used>{_NUMBER}) (?P<pid>{_NUMBER}) (?P<kind>[a-z-]+) "
     rf"(?P<peer>{_NUMBER}) ?(?P<name>.*)"
 )
 _MAPPED_IPV4 = re.compile(r"^\[::ffff:([0-9.]+)\]")
-_OBSTACLE_BY_FLAG = {"exhausted": "descriptors", "stopped": "stopped", "disk": "disk", "sending": "peer"}
-"""The first that applies is reported."""
 _LABELS = {
     "tcp-listener": ("TCP listeners", "on"),
     "tcp-accepted": ("TCP connections", "from"),
@@ -58,7 +62,8 @@ _Stats = Mapping[int, tuple[str, int]]
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> LeftOpenFacts:
     """Parse the queues, the descriptor tables, and how many dead sockets each process kept open. Raises ParseError."""
-    lines = [line for line in readings[-1].text.splitlines() if line]
+    text, configs = split_server_configs(readings[-1].text)
+    lines = [line for line in text.splitlines() if line]
     stats, cgroups = parse_process_files(line for line in lines if line.startswith("/proc/"))
     memberships = {pid: parse_cgroup(cgroups.get(pid, ())) for pid in stats}
 
@@ -71,18 +76,20 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> LeftOpenFact
     unlisted_netns = []
     recheck_lines = []
     groups = _parse_groups(lines, stats)
+    services = {row["inode"]: row.groupdict() for row in map(_SERVICE_ROW.fullmatch, lines) if row}
     for line in lines:
         # A process without a stat line exited while it was being watched.
         if row := _STALLED_ROW.fullmatch(line):
             if int(row["pid"]) in stats:
-                stalled.append(_build_queue(row, describe(row["netns"], int(row["pid"]))))
+                queue = _build_queue(row, services.get(row["inode"], {}), describe(row["netns"], int(row["pid"])))
+                stalled.append(explain_queue(queue, row["flags"].split(","), configs, other_facts))
         elif row := _TABLE_ROW.fullmatch(line):
             netns, pid = row[1], int(row[2])
             if pid in stats:
                 tables.append(_build_table(row, groups.pop(pid, []), describe(netns, pid)))
         elif row := re.fullmatch(rf"not-listed (?:tcp|udp|unix) ({_NUMBER})", line):
             unlisted_netns.append(row[1])
-        elif not (line.startswith("/proc/") or _GROUP_ROW.fullmatch(line)):
+        elif not (line.startswith("/proc/") or _GROUP_ROW.fullmatch(line) or _SERVICE_ROW.fullmatch(line)):
             recheck_lines.append(line)
     return LeftOpenFacts(
         **_parse_dead_sockets(recheck_lines),
@@ -113,7 +120,7 @@ def _parse_dead_sockets(lines: Sequence[str]) -> dict[str, Any]:
     return {"seconds": seconds, **percent_open, "waited": idle_seconds_by_pid}
 
 
-def _build_queue(row: re.Match[str], process: Mapping[str, Any]) -> StalledQueue:
+def _build_queue(row: re.Match[str], service: Mapping[str, str], process: Mapping[str, Any]) -> StalledQueue:
     flags = row["flags"].split(",")
     address = format_socket(*decode_socket(row["address"])) if row["kind"] == "udp" else row["address"]
     address = _MAPPED_IPV4.sub(r"\1", address)
@@ -122,14 +129,13 @@ def _build_queue(row: re.Match[str], process: Mapping[str, Any]) -> StalledQueue
         {
             **process,
             **{name: int(row[name]) for name in counts},
+            **{name: int(value) for name, value in service.items()},
             "kind": row["kind"],
             "address": sanitize_text(address, 120),
             "port": 0 if row["kind"].startswith("unix") else parse_number(address.rpartition(":")[2]),
             "seconds": float(row["seconds"]),
             "certain": "certain" in flags and "starved" not in flags,
-            "growing": "growing" in flags,
-            "serving": "serving" in flags,
-            "obstacle": next((obstacle for flag, obstacle in _OBSTACLE_BY_FLAG.items() if flag in flags), ""),
+            **{flag: flag in flags for flag in ("growing", "serving", "timed", "overflowed", "deadlocked")},
         }
     )
 
@@ -193,5 +199,6 @@ PROBE = Probe(
     after=("units", "netns", "socket_fds"),
     labels=("units",),
     gather=GATHER,
+    optional_after=("failing_flows",),
     watches=True,
 )

@@ -1,18 +1,20 @@
 """The facts of the `left_open` probe."""
 
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import computed_field
 
 from bot.core.text import format_count
-from bot.core.visit.probe import Facts
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts
 from bot.core.visit.units import Seconds
+from bot.probes._shared.limit_settings import name_accept_limit
 from bot.probes._shared.workload import InProcess
 
 _PORT_RESERVERS = frozenset({"conmon", "crio", "dockerd", "kube-proxy"})
 """They bind a published port so that nobody else can, and never serve it. Clients arrive only if NAT is missing."""
 _MIN_CONNECTIONS = 3
 _MIN_BYTES = 4_096
+_FIRST_EPHEMERAL_PORT = 32_768
 _MIN_WAIT_SECONDS = 10
 """A client may pause between batches of a long response."""
 
@@ -25,6 +27,9 @@ QueueKind = Literal[
     "unix-accepted",
     "unix-outgoing",
     "unix-datagram",
+]
+Obstacle = Literal[
+    "", "descriptors", "disk", "stopped", "peer", "paused", "starting", "workers", "connections", "lock", "upstream"
 ]
 
 
@@ -59,9 +64,56 @@ class StalledQueue(InProcess):
     """Whether more arrived, or was dropped, while it was watched."""
     serving: bool
     """Whether data was moving on other TCP connections of this port."""
-    obstacle: Literal["", "descriptors", "disk", "stopped", "peer"] = ""
-    """What else was seen: the process is out of "descriptors", in uninterruptible sleep ("disk"), "stopped" by a signal
-    or debugger, or has data that a "peer" is not taking. Empty if none of these."""
+    obstacle: Obstacle = ""
+    """What explains the wait. The process is out of "descriptors", in uninterruptible sleep ("disk"), "stopped" by a
+    signal, "paused" by a debugger or the cgroup freezer, or "starting". All of its "workers" have a client, or it
+    appears to be at its limit of "connections". It has data that a "peer" is not taking, or is waiting for
+    a file "lock" or a reply from "upstream". Empty if none of these."""
+    stalled_seconds: Seconds[float] = 0.0
+    """Seconds without progress, from the watch, the TCP timers and the previous visit."""
+    timed: bool = False
+    """Whether `longest_wait` covers every client in a listener's queue."""
+    overflowed: bool = False
+    """Whether a listener's queue is full, or a UDP socket has ever dropped a datagram."""
+    deadlocked: bool = False
+    """Whether every thread of every worker was waiting for a lock (futex) without a timeout, and never ran."""
+    busy: bool = False
+    """Whether it may be in a long operation: it was using CPU or in sleep(), or has read a request and not replied."""
+    partial: bool = False
+    """Whether the rest of the service may be working: the process handles only one session or is a helper of its
+    unit, or it was serving clients on another port."""
+    age: Seconds[Annotated[int | None, NULL_MEANS_ABSENT]] = None
+    """Age of the youngest process that holds the socket. Null with a gate or recording of 0.5, which reads too little
+    to rule out the other explanations."""
+    workers: int = 0
+    """Worker processes that share the socket; 0 for a single process."""
+    connections: int = 0
+    """Accepted connections on this port or path, including those whose clients have left."""
+    requests: Annotated[int | None, NULL_MEANS_ABSENT] = None
+    """Those that may have a request without a reply; null with a gate or recording of 0.5."""
+    position: int = 0
+    """A number that changes with progress: the bytes read, or for a listener a checksum of its connections."""
+
+    @computed_field
+    @property
+    def affects_service(self) -> bool:
+        """Whether this queue stands for the service as a whole, and not for one transfer, session or batch."""
+        if self.partial or self.serving:
+            return False
+        if self.deadlocked or self.obstacle in ("stopped", "paused"):
+            return True
+        if self.kind == "udp":
+            # A program may read its datagrams in batches, or ignore the replies to those that it sends.
+            return self.overflowed and self.port < _FIRST_EPHEMERAL_PORT
+        if self.kind.endswith("accepted"):
+            return self.never_read >= _MIN_CONNECTIONS
+        return not self.kind.endswith("outgoing")
+
+    @computed_field
+    @property
+    def limit_setting(self) -> str:
+        """The setting at which this program stops accepting connections, such as "pm.max_children"."""
+        return name_accept_limit(self.process)
 
     @computed_field
     @property
@@ -103,7 +155,7 @@ class DescriptorGroup(Facts):
     """What they are, such as "unix connections to sssd_nss[412] (/var/lib/sss/pipes/nss)"."""
     abandoned: bool
     """Whether they look leaked: the process opened at least 20 of them itself, they are not different files, and at
-    most 1% were closed or received TCP data while it was watched."""
+    most 1% were closed, received TCP data while it was watched, or are awaiting a reply to a recent request."""
 
 
 class DescriptorTable(InProcess):

@@ -35,10 +35,11 @@ function left_open(   i, before, had_queue, has_unix_server, records, entered, s
 }
 
 # Returns whether a socket of a protocol has a receive queue. In the host's own namespace, it must have had one in the
-# first sample too, and a UDP socket must still be receiving: many programs never read a socket that they only send on.
+# first sample too, and a UDP socket must still be receiving, or have overflowed on a port below 32768: many programs
+# never read a socket that they only send on.
 # In the first sample, it writes the `backlog` records.
 function left_open_has_backlog(i, protocol, before,   k, path, line, word, rows, state, found, tcp_state_code, queues,
-    inode, drops) {
+    inode, drops, has_overflowed) {
   for (k = 0; k < 2; k++) {
     if (!sockets_of(i, toupper(protocol) (k ? 6 : ""), "inuse")) continue
     path = net(i, protocol (k ? 6 : ""))
@@ -51,11 +52,12 @@ function left_open_has_backlog(i, protocol, before,   k, path, line, word, rows,
       # A FIN counts as one byte.
       if (inode !~ /^[1-9]/ || queues ~ /:00000001$/ && !is_listen_state(tcp_state_code)) continue
       state = protocol == "udp" ? queues ":" drops : "-"
+      has_overflowed = drops > 0 && word[2] ~ /:[0-7]...$/
       if (SAMPLE == 1) {
         if (found++ < 100) carry("backlog " inode " " state)
       } else if (i != OWN || !has_record("backlog-listed")) {
         found = 1
-      } else if (inode in before && (state == "-" || state != before[inode])) {
+      } else if (inode in before && (state == "-" || state != before[inode] || has_overflowed)) {
         found = 1
       }
     }

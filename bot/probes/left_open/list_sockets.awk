@@ -63,10 +63,13 @@ function list_tcp(id, pid,   command, answered, state, receive_queue, send_queue
       taken[inode] = field("bytes_received") - waiting - (state == "CLOSE-WAIT")
       acknowledged[inode] = field("bytes_acked")
       age[inode] = field("lastrcv") / 1000
+      send_age[inode] = field("lastsnd") / 1000
     } else if (state ~ /^(ESTAB|CLOSE-WAIT)$/) {
       # A connection that was not accepted has no inode, and has sent nothing since the handshake.
       if (!admitted[port, remote]++ && round > 1) arrivals[port]++
-      if (state == "ESTAB") has_live_client[port] = 1
+      listed_clients[port, round]++
+      # A client that gave up has left its request, which a port scan does not.
+      if (state == "ESTAB" || waiting) has_client[port] = 1
       if (field("lastsnd") / 1000 > longest_wait[port]) longest_wait[port] = field("lastsnd") / 1000
     }
   }

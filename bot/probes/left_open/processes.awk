@@ -43,6 +43,7 @@ function sample_threads(sample,   pid, files, command, part, path, line) {
     sub(/.*\) /, "", line)
     split(line, part)
     ticks[pid, sample] = part[12] + part[13] # utime and stime
+    started[pid] = part[20] / 100
   }
   if (files == "") return
   command = "for file in" files "; do echo $file; done | xargs grep -sHE '^(State|[a-z]*_ctxt_switches):'"
@@ -64,18 +65,99 @@ function any_ran(pid_list,   pids, k, pid) {
   return 0
 }
 
-# Returns the flags for what kept the processes from running in both samples.
-function describe_threads(pid_list, seconds,   pids, k, pid, flags) {
-  for (k = split(pid_list, pids); k; k--) {
-    pid = pids[k]
-    if (states[pid, 1] ~ /D/ && states[pid, 2] ~ /D/) flags = flags ",disk"
-    if ((states[pid, 1] states[pid, 2]) ~ /^[Tt]+$/) flags = flags ",stopped"
-    if (states[pid, 1] ~ /R/ && states[pid, 2] ~ /R/ && ticks[pid, 2] - ticks[pid, 1] < 50 * seconds) {
-      flags = flags ",starved"
+# Stores the kernel functions that the threads of the selected processes are waiting in, and counts in `lock_waits` the
+# threads that are waiting for a futex without a timeout.
+function read_waits(   pid, files, command, part, thread, function_name, operation, timeout, is_in_futex) {
+  for (pid in sampled) files = files " /proc/" pid "/task/*/wchan /proc/" pid "/task/*/syscall"
+  if (files == "") return
+  command = "for file in" files "; do echo $file; done | xargs grep -sH . 2>/dev/null"
+  while ((command | getline) > 0) {
+    split($1, part, "[/:]")
+    pid = part[3]
+    thread = part[5]
+    if (part[6] == "wchan") {
+      function_name = part[7]
+      if (!index(waits[pid], " " function_name " ")) waits[pid] = waits[pid] " " function_name " "
+      is_in_futex[thread] = function_name ~ /futex/
+    } else if (is_in_futex[thread]) {
+      operation = $3
+      timeout = $5
+      lock_waits[pid] += timeout == "0x0"
+      # Without FUTEX_PRIVATE_FLAG (0x80), another process may hold the lock and release it.
+      if (operation ~ /8.$/) has_private_wait[pid] = 1
     }
-    if (open_count[pid] >= 0.98 * file_limit(pid)) flags = flags ",exhausted"
   }
+  close(command)
+}
+
+# Returns the processes that hold a socket, without init if it has passed the socket on.
+function serving_processes(inode,   pid_list) {
+  pid_list = holders[inode] " "
+  if (owner[inode] != 1) sub(/ 1 /, " ", pid_list)
+  return pid_list
+}
+
+# Returns the number of these processes that have no child among them, and stores them in `workers`.
+function find_leaves(pid_list, workers,   pids, k, is_parent, count) {
+  for (k = split(pid_list, pids); k; k--) is_parent[proc_value("/proc/" pids[k] "/status", "PPid:") + 0] = 1
+  for (k in pids) {
+    if (!(pids[k] in is_parent)) workers[++count] = pids[k]
+  }
+  return count + 0
+}
+
+# Returns the number of workers below a master process, or 0 for a single process.
+function count_workers(pid_list,   pids, workers) {
+  return split(pid_list, pids) > 1 ? find_leaves(pid_list, workers) : 0
+}
+
+# Returns the age in seconds of the process that started last, as the workers do after a reload.
+function youngest_age(pid_list,   pids, k, latest, now) {
+  for (k = split(pid_list, pids); k; k--) {
+    if (started[pids[k]] > latest) latest = started[pids[k]]
+  }
+  now = uptime()
+  return now > latest ? now - latest : 0
+}
+
+# Returns the flag for a state that all workers were in the whole time, or "".
+function describe_workers(pid_list,   workers, count, k, pid, stopped, deadlocked) {
+  count = find_leaves(pid_list, workers)
+  for (k = count; k; k--) {
+    pid = workers[k]
+    if (any_ran(pid)) return ""
+    stopped += states[pid, 2] ~ /^T+$/
+    deadlocked += (pid in has_private_wait) && lock_waits[pid] == length(states[pid, 2])
+  }
+  if (count && stopped == count) return ",stopped"
+  return count && deadlocked == count ? ",deadlocked" : ""
+}
+
+# Returns the flags for what a process was doing.
+function describe_process(pid, seconds,   flags, used_ticks) {
+  flags = socket_flags[pid]
+  used_ticks = ticks[pid, 2] - ticks[pid, 1]
+  if (states[pid, 1] ~ /D/ && states[pid, 2] ~ /D/) flags = flags ",disk"
+  if (states[pid, 1] ~ /R/ && states[pid, 2] ~ /R/ && used_ticks < 50 * seconds) flags = flags ",starved"
+  if (used_ticks >= 10 * seconds || waits[pid] ~ /^ (hrtimer|do)_nanosleep $/) flags = flags ",busy"
+  else if (lock_waits[pid] && !(pid in has_private_wait)) flags = flags ",busy"
+  if (waits[pid] ~ /nanosleep/) flags = flags ",sleeping"
+  if (open_count[pid] >= 0.98 * file_limit(pid)) flags = flags ",exhausted"
+  # The compiler may inline the cgroup freezer into get_signal.
+  if (states[pid, 2] ~ /t/ || waits[pid] ~ /freezer|refrigerator/) flags = flags ",paused"
+  else if (states[pid, 2] ~ /^S+$/ && waits[pid] == " get_signal ") flags = flags ",paused"
+  if (waits[pid] ~ /lock_inode_wait|lock_file_wait|flock|setlk/) flags = flags ",lock"
+  if (waits[pid] ~ /pipe_write|unix_wait_for_peer/) flags = flags ",sending"
   return flags
+}
+
+# Returns the flags for what the processes were doing.
+function describe_processes(pid_list, seconds,   pids, k, flags, own_flags) {
+  for (k = split(pid_list, pids); k; k--) {
+    own_flags = describe_process(pids[k], seconds)
+    if (!index(flags, own_flags)) flags = flags own_flags
+  }
+  return flags describe_workers(pid_list)
 }
 
 # Returns a process's soft limit on open files.

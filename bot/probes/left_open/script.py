@@ -3,7 +3,7 @@
 from bot.core.visit.probe import Gather
 from bot.core.visit.records import READ_RECORDS, RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
-from bot.core.visit.unprivileged import UNPRIVILEGED
+from bot.probes._shared.server import PRINT_SERVER_CONFIG
 from bot.probes._shared.sockets import CHOOSE_OWNER, TCP_STATE
 from bot.probes._shared.text import LIST_DESCRIPTORS, STAT_LINES, require_tools
 
@@ -31,14 +31,15 @@ WATCH = (
     + CHOOSE_OWNER
     + read_script(__name__, "list_sockets.awk")
     + read_script(__name__, "processes.awk")
-    + read_script(__name__, "track_queues.awk", MAX_ROWS=32)
-    + read_script(__name__, "group_descriptors.awk", MAX_GROUPS=4, MIN_COPIES=MIN_COPIES)
+    + read_script(__name__, "track_queues.awk")
+    + read_script(__name__, "report_queues.awk", MAX_ROWS=32)
+    + read_script(__name__, "group_descriptors.awk", MAX_GROUPS=4, MIN_COPIES=MIN_COPIES, REPLY_SECONDS=60)
     + read_script(__name__, "watch.awk", WATCH_SECONDS=WATCH_SECONDS, TABLE_SECONDS=3)
 )
 
 SCRIPT = (
     require_tools("awk", "ls")
-    + UNPRIVILEGED
+    + PRINT_SERVER_CONFIG
     + LIST_DESCRIPTORS
     + RECORD_FUNCTIONS
     + read_script(__name__, "recheck_sockets.sh", READ_RECORDS=READ_RECORDS, PAUSE=MIN_INTERVAL_SECONDS)

@@ -4,7 +4,7 @@
 function has_backlog(inode,   socket_kind) {
   socket_kind = kind[inode]
   if (!amount[inode]) return 0
-  if (socket_kind ~ /listener/) return amount[inode] >= 3 || is_full[inode] || service[inode] in has_live_client
+  if (socket_kind ~ /listener/) return amount[inode] >= 3 || is_full[inode] || service[inode] in has_client
   if (socket_kind ~ /outgoing/) return amount[inode] >= 32768 && (socket_kind ~ /tcp/ || name[peer[inode]] ~ /^[\/@]/)
   if (socket_kind == "unix-datagram") return name[inode] != "*" && peer[inode] == "0"
   # Unread data after an answered request is a client's goodbye, such as that of TLS.
@@ -68,55 +68,4 @@ function may_hide_progress(inode,   growth) {
   if (kind[inode] == "unix-listener") return is_full[inode] && arrivals[space[inode]] > growth
   if (kind[inode] != "unix-datagram") return growth > 0
   return senders[inode] == "" || any_ran(senders[inode])
-}
-
-# Returns whether a socket has had unsent data all the time. A few unsent messages do not block a process.
-function is_waiting_for_peer(inode) {
-  if (unsent[inode] < 4096 || !first_unsent[inode] || inode in has_sent) return 0
-  return acknowledged[inode] == first_acknowledged[inode]
-}
-
-# Prints a "stalled" row for each owner and service with sockets that are still pending.
-function report_queues(seconds, sampled_seconds,   inode, pid, key, first, count, unread, waiting, grown, oldest,
-    certain, is_slow, is_serving, is_blocked, held, printed, pids, k) {
-  for (inode in listed) {
-    if (!(inode in owner)) continue
-    pid = owner[inode]
-    key = pid " " service[inode]
-    if (inode in served_late) is_slow[key, kind[inode]] = 1
-    if (listed[inode] != round) continue
-    if (is_waiting_for_peer(inode)) {
-      for (k = split(holders[inode], pids); k; k--) is_blocked[pids[k]] = 1
-    }
-    if (kind[inode] !~ /accepted/) continue
-    held[service[inode]] += !has_left[inode] && peer[inode] != "0"
-    if (taken[inode] > first_taken[inode] + 1 || acknowledged[inode] > first_acknowledged[inode]) {
-      if (inode in first_amount) is_serving[key] = is_serving[service[inode]] = 1
-    }
-  }
-  for (inode in pending) {
-    if (!(inode in owner)) continue
-    key = owner[inode] " " service[inode] SUBSEP kind[inode]
-    if (key in is_slow) continue
-    first[key] = inode
-    count[key]++
-    unread[key] += kind[inode] ~ /accepted/ && taken[inode] + 0 == 0
-    waiting[key] += amount[inode]
-    grown[key] += amount[inode] > first_amount[inode] || drops[inode] != first_drops[inode]
-    certain[key] += !may_hide_progress(inode)
-    if (kind[inode] == "tcp-listener") age[inode] = longest_wait[service[inode]]
-    if (age[inode] > oldest[key]) oldest[key] = age[inode]
-  }
-  for (key in first) {
-    if (printed++ >= MAX_ROWS) return
-    inode = first[key]
-    pid = owner[inode]
-    named[pid] = 1
-    printf "stalled %s %s %s %s %.1f %.0f", space[inode], kind[inode], inode, pid, seconds, oldest[key]
-    printf " %d %d %.0f %d", count[key], unread[key], waiting[key], held[service[inode]]
-    printf " flags=%s", grown[key] ? ",growing" : ""
-    printf "%s%s", certain[key] ? ",certain" : "", pid in is_blocked ? ",sending" : ""
-    printf "%s", (kind[inode] ~ /listener/ ? service[inode] : pid " " service[inode]) in is_serving ? ",serving" : ""
-    printf "%s %s\n", describe_threads(holders[inode], sampled_seconds), name[inode]
-  }
 }

@@ -42,6 +42,7 @@ function watch(began,   before, after, watch_began, seconds, sampled_seconds, pi
     if (!take_round()) return
   } while (seconds < (pending_count ? WATCH_SECONDS : TABLE_SECONDS) || round < 5)
   sample_threads(2)
+  read_waits()
   sampled_seconds = uptime() - watch_began
   read_descriptors(after)
   report_queues(seconds, sampled_seconds)

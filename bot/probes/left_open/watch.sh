@@ -30,7 +30,10 @@ files=
 while read -r word rest; do
   case $word in
     '') ;;
-    process) files="$files /proc/$rest/stat /proc/$rest/cgroup" ;;
+    process)
+      files="$files /proc/$rest/stat /proc/$rest/cgroup"
+      print_connection_limits "$rest" </dev/null
+      ;;
     *) printf '%s %s\n' "$word" "$rest" ;;
   esac
 done <<END

@@ -57,6 +57,8 @@ class ProcessSockets(InProcess):
     """Soft limit of open files; 0 when unknown or unlimited."""
     close_wait_unread: int = 0
     """Its sockets in CLOSE_WAIT on `close_wait_port` that are known to hold data which it has not read."""
+    close_wait_on_port: int = 0
+    """Its sockets in CLOSE_WAIT on `close_wait_port`; 0 when unknown. Outgoing connections rarely share a port."""
 
 
 class SocketFdsFacts(PartialFacts):
@@ -107,6 +109,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
         unlisted_count = count_by_state.pop("detached", 0)
         close_wait_port = count_by_state.pop("close_wait_port", 0)
         close_wait_unread = count_by_state.pop("close_wait_unread", 0)
+        close_wait_on_port = count_by_state.pop("close_wait_on_port", 0)
         socket_count = sum(count_by_state.values()) + unlisted_count
         netns = netns_by_pid.get(pid, "")
         min_detached, max_detached = summary.estimate_disconnected(unlisted_count, netns) if unlisted_count else (0, 0)
@@ -124,6 +127,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
                 detached=min_detached,
                 close_wait_port=close_wait_port,
                 close_wait_unread=close_wait_unread,
+                close_wait_on_port=close_wait_on_port,
                 descriptors=max(fd_count_by_pid.get(pid, 0), socket_count),
                 fd_limit=fd_limit_by_pid.get(pid, 0),
                 **describe_process(pid, command, netns, parse_cgroup(cgroups.get(pid, ())), other_facts),

@@ -289,7 +289,7 @@ function count_process(pid, complete,   i, inode, name, tally, count, word, top_
     else count["unread"] += tally[name]
     if (port != "" && tally[name] > top_count) {
       top_count = tally[name]
-      counts[pid] = " close_wait_port=" port
+      counts[pid] = " close_wait_port=" port " close_wait_on_port=" top_count
       if (unread[name]) counts[pid] = counts[pid] " close_wait_unread=" unread[name]
     }
   }

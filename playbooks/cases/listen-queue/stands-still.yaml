@@ -15,5 +15,5 @@ facts:
     - listeners:
         - {netns: "1", netns_label: shop, local: "0.0.0.0:80", port: 80, recv_q: 60, send_q: 4096, drops: 0, pid: 7, process: shop, unit: shop, wait: 40.0, accepted_per_second: 0.0}
 expect:
-  status: critical
+  status: warning
   findings: [{id: accept-queue-slow, evidence: {accepted_per_second: 0.0}}]

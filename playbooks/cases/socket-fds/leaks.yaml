@@ -1,4 +1,5 @@
 about: One process never closes what its peers closed, one holds sockets after a reset; a third is only busy.
+params: {leak_age: 4s}
 recording: recordings/leaks.yaml
 expect:
   status: warning

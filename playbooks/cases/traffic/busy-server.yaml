@@ -4,4 +4,4 @@ facts:
   netns: {namespaces: {"1": {id: "1", label: host, host: true, pid: 1}}}
   sysctl_net: {}
   failing_flows: {listeners: [{netns: "1", netns_label: host, port: 80, waiting: 4, seconds: 3.5, accepted: 100, process: app, pid: 7, workers: 1, idle: false}]}
-expect: {status: warning, findings: [{id: clients-not-accepted}]}
+expect: {status: ok, findings: [{id: clients-not-accepted}]}

@@ -144,11 +144,11 @@ FAULTS = {
         "node", ["router: ip route add blackhole 10.66.9.0/24", "server> datagram 10.66.9.9 53"],
         "dns", "path-route-discards", options=POD,
     ),
-    "a server at its connection limit": Scenario(
-        "server", ["server> limited 0.0.0.0 80 50", "client> pool 10.66.3.2 80 55 0"], "server-at-own-limit"
+    "a server at a limit that it does not log": Scenario(
+        "server", ["server> limited 0.0.0.0 80 50", "client> pool 10.66.3.2 80 55 0", "wait 28"], "clients-not-accepted"
     ),
     "a server that turns new clients away": Scenario(
-        "server", ["server> full 0.0.0.0 80 50", "node> pool 10.66.3.2 80 50 600", GET], "server-turns-clients-away"
+        "server", ["server> full 0.0.0.0 80 50", "node> pool 10.66.3.2 80 50 600", GET], "server-closes-connections"
     ),
     "one of two upstream addresses is refused": Scenario(
         "server", [SERVE, "server> get ::1 80", "server> get 127.0.0.1 80 0.4"], "refused", "path-bound-elsewhere"

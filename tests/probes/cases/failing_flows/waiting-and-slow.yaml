@@ -32,6 +32,6 @@ seen:
       "1": {id: "1", host: true, pid: 1, start_time: 1, process: init, processes: 9, container: "", container_runtime: "", pod: "", unit: "", label: host}
       "2": {id: "2", host: false, pid: 20, start_time: 1, process: pause, processes: 2, container: "", container_runtime: "", pod: shop/web-0, unit: "", label: shop/web-0}
 facts:
-  listeners.0: {netns: "1", netns_label: host, port: 80, waiting: 374, seconds: 18.6, accepted: 2000, process: haproxy, pid: 7, workers: 1, idle: true, logged: "", deserted: false, name: haproxy, limit_setting: the global or frontend maxconn}
+  listeners.0: {netns: "1", netns_label: host, port: 80, waiting: 374, seconds: 18.6, accepted: 2000, process: haproxy, pid: 7, workers: 1, idle: true, logged: "", deserted: false, at_limit: false, name: haproxy, limit_setting: the global or frontend maxconn}
   listeners.1.idle: false
   transfers: [{netns: "1", netns_label: host, peer: 10.0.0.9, port: 80, process: haproxy, limit: peer, window: 65535, rtt: 50.0, bytes_per_second: 800000.0, scaled: false, endpoint: "10.0.0.9:80"}]

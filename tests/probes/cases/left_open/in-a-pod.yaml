@@ -2,6 +2,7 @@ about: a server in a pod has stopped accepting while a peer is not reading from 
 text: |
   watched
   stalled 2 tcp-listener 21479412 3 5.2 40 1 0 9 2 flags=,certain,sending *:8080
+  service 21479412 4 8600 2 2 42958901
   stalled 1 unix-datagram 21479413 4 5.2 0 1 0 80 0 flags=,certain /dev/log
   table 2 3 1024 900 910 2 4.9
   descriptors 880 0 3 pipe 0 *

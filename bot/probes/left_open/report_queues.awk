@@ -1,0 +1,104 @@
+# Reports the queues that did not move, with what the rest of their service was doing.
+
+# Returns whether a socket has had unsent data all the time. A few unsent messages do not block a process.
+function is_waiting_for_peer(inode) {
+  if (unsent[inode] < 4096 || !first_unsent[inode] || inode in has_sent) return 0
+  return acknowledged[inode] == first_acknowledged[inode]
+}
+
+# Returns whether a process has sent a request on a connection of its own, and has had no reply.
+function is_waiting_for_reply(inode) {
+  if (kind[inode] != "tcp-outgoing" || has_left[inode] || amount[inode]) return 0
+  # The SYN counts as one byte. A request can follow the previous reply within one tick of the timers.
+  return acknowledged[inode] > 1 && send_age[inode] <= age[inode]
+}
+
+# Returns whether an accepted connection may have a request without a reply. A unix socket has no timers.
+function has_request(inode) {
+  if (kind[inode] == "unix-accepted" || amount[inode]) return 1
+  return taken[inode] > 0 && (!acknowledged[inode] || age[inode] < send_age[inode])
+}
+
+# Returns whether data has moved on a TCP connection while it was watched.
+function has_moved(inode) {
+  return taken[inode] > first_taken[inode] + 1 || acknowledged[inode] > first_acknowledged[inode] + 0
+}
+
+# Stores a flag in `socket_flags` for each process that holds a socket.
+function flag_holders(inode, flag,   pids, k) {
+  for (k = split(holders[inode], pids); k; k--) {
+    if (!index(socket_flags[pids[k]], flag)) socket_flags[pids[k]] = socket_flags[pids[k]] flag
+  }
+}
+
+# Counts an accepted connection for its service.
+function count_connection(inode,   key) {
+  key = service[inode]
+  if (has_moved(inode)) {
+    is_serving[key] = 1
+    flag_holders(inode, ",active")
+  }
+  if (listed[inode] != round) return
+  connected[key] += !has_left[inode] && peer[inode] != "0"
+  connections[key]++
+  requests[key] += has_request(inode)
+  inode_sum[key] += inode
+}
+
+# Summarizes all sockets by service and by process.
+function survey_sockets(   inode) {
+  for (inode in listed) {
+    if (kind[inode] ~ /accepted/) count_connection(inode)
+    if (!(inode in owner)) continue
+    if (inode in served_late) is_slow[owner[inode] " " service[inode], kind[inode]] = 1
+    if (listed[inode] != round) continue
+    if (kind[inode] ~ /listener/) listener_of[service[inode]] = inode
+    if (is_waiting_for_peer(inode)) flag_holders(inode, ",sending")
+    if (is_waiting_for_reply(inode) && !has_moved(inode)) flag_holders(inode, ",upstream")
+  }
+}
+
+# Returns the flags that describe a pending socket itself.
+function describe_socket(inode,   key, flags) {
+  key = service[inode]
+  if (key in is_serving) flags = flags ",serving"
+  if (is_full[inode] || drops[inode] > 0) flags = flags ",overflowed"
+  # A client that has reset its connection stays in the queue, but is no longer listed.
+  if (kind[inode] == "tcp-listener" && listed_clients[key, round] >= amount[inode]) flags = flags ",timed"
+  if (kind[inode] ~ /accepted/ && !((listener_of[key], owner[inode]) in holds)) flags = flags ",session"
+  return flags
+}
+
+# Prints a "stalled" and a "service" row for each owner and service with sockets that are still pending.
+function report_queues(seconds, sampled_seconds,   inode, pid, key, first, count, unread, waiting, grown, oldest,
+    certain, bytes_read, printed, pids) {
+  survey_sockets()
+  for (inode in pending) {
+    if (!(inode in owner)) continue
+    key = owner[inode] " " service[inode] SUBSEP kind[inode]
+    if (key in is_slow) continue
+    if (!(key in first) || inode + 0 < first[key] + 0) first[key] = inode
+    count[key]++
+    unread[key] += kind[inode] ~ /accepted/ && taken[inode] + 0 == 0
+    waiting[key] += amount[inode]
+    if (taken[inode] > 0) bytes_read[key] += taken[inode]
+    grown[key] += amount[inode] > first_amount[inode] || drops[inode] != first_drops[inode]
+    certain[key] += !may_hide_progress(inode)
+    if (kind[inode] == "tcp-listener") age[inode] = longest_wait[service[inode]]
+    if (age[inode] > oldest[key]) oldest[key] = age[inode]
+  }
+  for (key in first) {
+    if (printed++ >= MAX_ROWS) return
+    inode = first[key]
+    pid = owner[inode]
+    named[pid] = 1
+    pids = serving_processes(inode)
+    printf "stalled %s %s %s %s %.1f %.0f", space[inode], kind[inode], inode, pid, seconds, oldest[key]
+    printf " %d %d %.0f %d", count[key], unread[key], waiting[key], connected[service[inode]]
+    printf " flags=%s%s", grown[key] ? ",growing" : "", certain[key] ? ",certain" : ""
+    printf "%s%s %s\n", describe_socket(inode), describe_processes(pids, sampled_seconds), name[inode]
+    printf "service %s %d %.0f", inode, count_workers(pids), youngest_age(pids)
+    printf " %d %d", connections[service[inode]], requests[service[inode]]
+    printf " %.0f\n", kind[inode] ~ /listener/ ? inode_sum[service[inode]] : bytes_read[key]
+  }
+}

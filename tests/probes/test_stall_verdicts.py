@@ -1,0 +1,110 @@
+"""A restart is proposed only for a service that has stopped as a whole, for long, and without another explanation."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from bot.core.diagnosis.diagnosis import diagnose_snapshot
+from bot.core.visit.probe import Reading
+from bot.core.visit.snapshot import Snapshot
+from bot.core.visit.totals import Comparison, VisitTotals
+from bot.engine.diagnosis.queue_history import add_queue_history
+from bot.probes._shared.server import Statement, list_connection_limits
+from bot.probes.identity import IdentityFacts
+from bot.probes.left_open import parse
+from bot.probes.units import SocketUnit, Unit, UnitsFacts
+from tests.playbooks.shipped import load_shipped
+
+NOW = datetime(2030, 1, 1, tzinfo=UTC)
+OUTPUT = """watched
+stalled 1 {kind} 5 {pid} 5.1 {wait} 1 0 {waiting} {connected} flags=,certain,{flags} {address}
+service 5 {workers} {age} {connections} {requests} {position}
+/proc/{pid}/stat:{pid} ({name}) S 1 0 0 0 -1 0 0 0 0 0 3 0 0 0 20 0 1 0 4589 1731 3519
+"""
+DEFAULTS = {"kind": "tcp-listener", "address": "*:80", "pid": 9, "name": "shop", "flags": "", "active": True}
+DEFAULTS |= {"wait": 90, "waiting": 50_000, "age": 900}
+DEFAULTS |= dict.fromkeys(("connected", "workers", "connections", "requests", "position"), 0)
+UNIX = {"kind": "unix-listener", "address": "/run/shop.sock", "wait": 0}
+UDP = {"kind": "udp", "address": "00000000:0035", "wait": 0}
+REQUESTS = {"connected": 5, "connections": 5, "requests": 5}
+VERDICTS = {
+    "stall": ({}, "critical", "has stopped accepting"),
+    "short wait": ({"wait": 12}, "info", "12 s so far"),
+    "signal": ({"wait": 5, "age": 9, "flags": "stopped"}, "critical", "A signal"),
+    "frozen": ({"flags": "paused"}, "warning", "is paused"),
+    "warm-up": ({"age": 95}, "warning", "started 95 s ago"),
+    "activating unit": ({"active": False}, "warning", "is starting"),
+    "socket unit": ({"pid": 1, "name": "systemd"}, "warning", "until shop.service has started"),
+    "row lock": ({"kind": "tcp-accepted", "flags": "session", "wait": 900}, "info", "as a whole"),
+    "slow consumer": ({"kind": "tcp-outgoing", "wait": 900}, "info", "slow consumer"),
+    "another port works": ({"flags": "active"}, "warning", "as a whole"),
+    "busy workers": (UNIX | REQUESTS | {"workers": 5, "name": "php-fpm8.4"}, "info", "pm.max_children"),
+    "deadlocked workers": (REQUESTS | {"workers": 5, "age": 95, "flags": "deadlocked"}, "critical", "a deadlock"),
+    "long requests": (REQUESTS, "warning", "slow request"),
+    "endless requests": (REQUESTS | {"wait": 400}, "critical", "has stopped"),
+    "sleeping threads": (UNIX | REQUESTS | {"flags": "sleeping"}, "info", "all workers are busy"),
+    "long queries": (REQUESTS | {"wait": 400, "flags": "upstream"}, "warning", "reply from another server"),
+}
+TWO_VISITS = {
+    "unix queue stands still": (UNIX, {}, True),
+    "unix queue has shrunk": (UNIX, {"waiting": 7}, False),
+    "another process": (UNIX, {"pid": 10}, False),
+    "UDP reader has ended": (UDP | {"flags": "overflowed"}, {}, True),
+    "UDP is read in batches": (UDP, {}, False),
+    "clients have reset": (REQUESTS | {"position": 77}, {"wait": 0, "position": 0, **dict.fromkeys(REQUESTS, 0)}, True),
+    "two short pauses": ({"wait": 9, "flags": "timed"}, {}, False),
+    "slow server with an old queue": (REQUESTS | {"flags": "timed"}, {"wait": 400, "position": 78}, False),
+}
+
+
+def read_queue(changes):
+    values = DEFAULTS | changes
+    units = UnitsFacts(
+        manager="systemd",
+        units={"shop.service": Unit(name="shop.service", active=values["active"], main_pid=9, invocation="")},
+        of_pid={"9": "shop.service", "10": "shop.service"},
+        sockets={"shop": SocketUnit(name="shop", listens=["[::]:80"], service="shop.service", backlog=0, started=0)},
+    )
+    return parse([Reading(text=OUTPUT.format(**values), uptime=0.0)], {"units": units})
+
+
+def judge(facts):
+    snapshot = Snapshot("host", NOW, 4.0, "key", {"left_open": (facts,)})
+    (finding,) = diagnose_snapshot([load_shipped()["progress"]], snapshot, {}).findings
+    return finding
+
+
+def visit(changes, uptime, stored):
+    identity = IdentityFacts.model_construct(boot_id="boot", uptime=uptime)
+    outcomes = {"left_open": (read_queue(changes),), "identity": (identity,)}
+    return add_queue_history(Snapshot("host", NOW, 4.0, "key", outcomes, comparison=Comparison(stored)))
+
+
+@pytest.mark.parametrize(("changes", "severity", "words"), VERDICTS.values(), ids=VERDICTS)
+def test_only_an_unexplained_stall_gets_a_restart(changes, severity, words):
+    finding = judge(read_queue(changes))
+    assert (finding.severity, bool(finding.offers)) == (severity, severity == "critical")
+    assert words in f"{finding.summary} {finding.short} {finding.cause}"
+
+
+@pytest.mark.parametrize(("first", "changes", "is_stalled"), TWO_VISITS.values(), ids=TWO_VISITS)
+def test_an_earlier_visit_shows_whether_the_queue_has_moved(first, changes, is_stalled):
+    memory = visit(first, 1000.0, []).comparison.memory
+    totals = VisitTotals(key="run", taken=NOW, boot="boot", uptime=1000.0, memory=memory).pack().unpack()
+    assert bool(judge(visit(first | changes, 1400.0, [totals]).facts("left_open")).offers) == is_stalled
+
+
+@pytest.mark.parametrize(
+    ("process", "config", "limits"),
+    [
+        ("haproxy", "global;maxconn 8000;defaults;maxconn 37;frontend;bind :80", [8000, 37]),
+        ("haproxy", "defaults;maxconn 37;frontend;bind :80;maxconn 41;frontend;bind :81;maxconn 5", [41]),
+        ("redis-server", "port 80;maxclients 33", [33]),
+        ("redis-server", "port 80", [10_000]),
+        ("redis-server", "port 81;maxclients 33", []),
+    ],
+)
+def test_a_connection_limit_comes_from_the_configuration_of_its_port(process, config, limits):
+    statements = [Statement("/etc/server.conf", 1, text) for text in config.split(";")]
+    assert list_connection_limits(process, [*statements, Statement("", 0, "files")], ["0.0.0.0:80"]) == limits
+    assert list_connection_limits(process, statements, ["0.0.0.0:80"]) == []
