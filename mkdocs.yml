@@ -94,6 +94,7 @@ nav:
       - reference/container-analysis.md
       - reference/actions.md
       - reference/safeguards.md
+      - reference/verification.md
       - reference/audit-events.md
       - reference/playbook-format.md
       - Facts: facts.md

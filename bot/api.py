@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.actions._common import check_same_process, enter_namespace, require_facts, require_facts_of_namespace
 from bot.core.change.action import Action, Params, Refused, RollbackReview
-from bot.core.change.change import CompareMode, HostCheck, Plan, Undo
+from bot.core.change.change import CompareMode, HostCheck, Plan, Undo, Workload
 from bot.core.change.command import Command
 from bot.core.change.guide import Guide, Target
 from bot.core.errors import ConfigError, NetdiagError, RequestError
@@ -114,6 +114,7 @@ __all__ = [
     "Target",
     "Undo",
     "Unknown",
+    "Workload",
     "check_same_process",
     "cli",
     "command_settings",

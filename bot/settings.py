@@ -75,7 +75,9 @@ class Settings(BaseModel):
     """Maximum number of hosts to check concurrently. Defaults to 256, or less under a low CPU or open file limit."""
     test_connections: bool = True
     """Whether a diagnosis may test a destination that the host is already failing to reach: with one connection, and
-    ARP or NDP requests on its path."""
+    ARP or NDP requests on its path. It also allows one connection to each idle port of a restarted service."""
+    ready_timeout: int = Field(default=120, ge=1, le=3600)
+    """Seconds that a restarted or reloaded service gets to become ready, before it is reported as down."""
     findings_url: str | None = Field(default=None, pattern=r"^https?://\S+$")
     """Base URL where `docs/findings` is published. When set, each finding links to its page."""
     slack_bot_token: SecretStr | None = None
@@ -163,7 +165,7 @@ class Settings(BaseModel):
             raise ValueError(str(error)) from None
         return value if rest else int(days)
 
-    @field_validator("window", mode="before")
+    @field_validator("window", "ready_timeout", mode="before")
     @classmethod
     def _read_seconds(cls, value: Any) -> Any:
         try:

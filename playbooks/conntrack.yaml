@@ -99,6 +99,8 @@ findings:
       - {run: "conntrack -C", netns: id}
       - {run: "conntrack -S", netns: id}
       - run: sysctl net.netfilter.nf_conntrack_max
+    intermittent: true
+    traffic: any
     fixes:
       # The setting is machine-wide.
       - when: kernel_tables.cpus.size() > 0 && enough

@@ -73,6 +73,7 @@ findings:
       conntrack_command: {value: tracked_flows.command, label: conntrack tool installed}
     inspect:
       - run: "conntrack -L -p udp --orig-dst {f.address} --dport {f.port}"
+    traffic: udp
     fixes:
       - when: tracked_flows.command
         steps:
@@ -151,6 +152,7 @@ findings:
       namespace: {value: f.netns_label, label: Network namespace}
     inspect:
       - {run: "ipvsadm -Lnc | grep -F -- {f.address}", netns: f.netns}
+    traffic: ipvs
     fixes:
       # A server that is drained for maintenance must stay in the table, or the drain cannot be rolled back.
       - when: expire_nodest_conn == "0" && withdrawn.all(w, w.pruned)
@@ -254,6 +256,8 @@ findings:
     inspect:
       - {run: "conntrack -S", netns: id}
       - {run: "nstat -asz TcpOutRsts TcpEstabResets", netns: id}
+    intermittent: true
+    traffic: received
     fixes:
       - steps:
           - sysctl.set:

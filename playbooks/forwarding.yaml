@@ -66,6 +66,7 @@ findings:
     inspect:
       - {run: "sysctl net.ipv4.ip_forward", netns: id}
       - {run: "nstat -asz IpInAddrErrors", netns: id}
+    traffic: forwarded
     fixes:
       - when: ever_dropped
         steps:
@@ -127,6 +128,8 @@ findings:
     inspect:
       - {run: "ip -4 netconf", netns: id}
       - {run: "nstat -asz IpInAddrErrors", netns: id}
+    intermittent: true
+    traffic: forwarded
     fixes:
       - when: disabled[0].matches("^[A-Za-z0-9_-]+$")
         steps:

@@ -83,6 +83,8 @@ findings:
       - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
       - {run: "nstat -asz TcpExtListenOverflows", netns: q.netns}
       - {run: "sysctl net.core.somaxconn", netns: q.netns}
+    intermittent: true
+    traffic: accepted
     fixes:
       - when: limited_by == "somaxconn" && target > q.send_q && !slow && !q.server.loses_netns
         steps:

@@ -77,6 +77,7 @@ findings:
       namespace: {value: p.netns_label, label: Network namespace}
     inspect:
       - {run: "ss -tino | grep -A 1 -F -- {p.address}", netns: p.netns}
+    traffic: peer
     fixes:
       - when: probing == "0"
         steps:

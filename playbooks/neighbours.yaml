@@ -65,6 +65,8 @@ findings:
       gc_thresh2: {value: soft_limit, label: Soft limit (gc_thresh2), unit: entries}
     inspect:
       - run: 'ip -s ntable show name {table} | head -n 20'
+    intermittent: true
+    traffic: any
     fixes:
       - when: limit <= 65536
         steps:

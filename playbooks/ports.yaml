@@ -90,6 +90,8 @@ findings:
     inspect:
       - {run: "ss -Htan dst {g.remote} | wc -l", netns: g.netns}
       - {run: "sysctl net.ipv4.ip_local_port_range", netns: g.netns}
+    intermittent: true
+    traffic: connected
     fixes:
       - when: by_time_wait && range.tw_reuse != 1 && range.timestamps == 1
         steps:
@@ -175,6 +177,8 @@ findings:
     inspect:
       - {run: "ss -Htan src {source} | wc -l", netns: s.netns}
       - {run: "sysctl net.ipv4.ip_local_port_range", netns: s.netns}
+    intermittent: true
+    traffic: connected
     fixes:
       - when: narrow
         steps:

@@ -331,6 +331,8 @@ findings:
       namespace: {value: label, label: Network namespace}
     inspect:
       - {run: "nstat -asz 'IpReasm*'", netns: id}
+    intermittent: true
+    traffic: fragments
     fixes:
       - when: at_lowered_limit
         steps:
@@ -407,6 +409,8 @@ findings:
       namespace: {value: label, label: Network namespace}
     inspect:
       - {run: "nstat -asz Ip6FragFails Ip6InTooBigErrors Ip6ReasmFails", netns: id}
+    intermittent: true
+    traffic: fragments
     fixes:
       - when: at_lowered_limit
         steps:

@@ -76,6 +76,7 @@ findings:
     inspect:
       - {run: "nstat -asz TcpExtIPReversePathFilter", netns: id}
       - {run: 'sysctl -a -r ''\.rp_filter$''', netns: id}
+    traffic: received
     fixes:
       - when: asymmetric && single_interface
         steps:

@@ -103,6 +103,7 @@ findings:
         label: Processes with the most sockets
     inspect:
       - {run: "ss -Htnp state close-wait | grep -cw pid={p.pid}", netns: p.netns}
+    traffic: tcp
     fixes:
       - when: needs_restart && p.owner.restart != ""
         steps:
@@ -194,6 +195,7 @@ findings:
         label: Processes with the most sockets
     inspect:
       - run: "lsof -nP -p {p.pid} | grep -c 'protocol: TCP'"
+    traffic: tcp
     fixes:
       - when: p.owner.restart != ""
         steps:

@@ -69,6 +69,8 @@ findings:
     inspect:
       - run: cat /proc/net/softnet_stat
       - run: sysctl net.core.netdev_max_backlog
+    intermittent: true
+    traffic: received
     fixes:
       - when: backlog < 16384
         steps:
@@ -133,6 +135,8 @@ findings:
     inspect:
       - run: cat /proc/net/softnet_stat
       - run: sysctl net.core.netdev_budget
+    intermittent: true
+    traffic: received
     fixes:
       - when: budget < 2400
         steps:

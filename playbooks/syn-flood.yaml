@@ -74,6 +74,8 @@ findings:
     inspect:
       - {run: "nstat -asz TcpExtTCPReqQFullDrop", netns: id}
       - {run: "sysctl net.ipv4.tcp_syncookies", netns: id}
+    intermittent: true
+    traffic: accepted
     fixes:
       - when: cookies == "0"
         steps:

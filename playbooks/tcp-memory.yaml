@@ -66,6 +66,7 @@ findings:
     inspect:
       - run: "grep TCP: /proc/net/sockstat"
       - run: sysctl net.ipv4.tcp_mem
+    traffic: tcp
     fixes:
       - when: unread && top_holds_most && top.owner.restart == "unit"
         steps:
@@ -145,6 +146,7 @@ findings:
     inspect:
       - run: "grep TCP: /proc/net/sockstat"
       - run: sysctl net.ipv4.tcp_mem
+    traffic: tcp
     fixes:
       - when: "!mostly_unread && new_max >= l.tcp_max + l.tcp_max / 8"
         steps:
@@ -238,6 +240,8 @@ findings:
     inspect:
       - run: "grep TCP: /proc/net/sockstat"
       - run: sysctl net.ipv4.tcp_max_orphans
+    intermittent: true
+    traffic: tcp
     fixes:
       - when: sockstat.tcp_orphan >= l.max_orphans / 2
         steps:
@@ -352,6 +356,8 @@ findings:
     inspect:
       - {run: "nstat -asz TcpExtTCPTimeWaitOverflow", netns: id}
       - {run: "sysctl net.ipv4.tcp_max_tw_buckets", netns: id}
+    intermittent: true
+    traffic: tcp
     fixes:
       - steps:
           - sysctl.set: {netns: "{id}", key: net.ipv4.tcp_max_tw_buckets, value: "{string(2 * limit)}"}

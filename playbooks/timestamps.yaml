@@ -53,6 +53,8 @@ findings:
     inspect:
       - {run: "nstat -asz TcpExtPAWSPassive", netns: id}
       - {run: "sysctl net.ipv4.tcp_tw_recycle", netns: id}
+    intermittent: true
+    traffic: accepted
     fixes:
       - when: '"net.ipv4.tcp_tw_recycle" in sysctl_net.namespaces[setting_netns] && recycle != "0"'
         steps:
@@ -104,6 +106,7 @@ findings:
       namespace: {value: label, label: Network namespace}
     inspect:
       - {run: "sysctl net.ipv4.tcp_tw_recycle", netns: id}
+    intermittent: true
     fixes:
       - steps:
           - sysctl.set: {netns: "{id}", key: net.ipv4.tcp_tw_recycle, value: "0"}

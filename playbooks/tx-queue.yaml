@@ -72,6 +72,7 @@ findings:
       namespace: {value: q.netns_label, label: Network namespace}
     inspect:
       - {run: "tc -s qdisc show dev {q.device}", netns: q.netns}
+    traffic: any
     fixes:
       - when: q.kind == "tbf" && q.parent == "root"
         steps:

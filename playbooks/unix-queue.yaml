@@ -69,6 +69,7 @@ findings:
       samples: {value: q.samples, label: Samples}
     inspect:
       - {run: "ss -xln | grep -F -- {q.local}", netns: q.netns}
+    intermittent: true
     fixes:
       - when: limited_by == "somaxconn" && target > q.limit && !overloaded && !q.server.loses_netns
         steps:

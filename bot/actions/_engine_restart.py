@@ -12,7 +12,7 @@ from bot.actions._container_effects import (
 )
 from bot.actions._ssh_protection import explain_protected_host_network, explain_protected_process, read_ssh_connection
 from bot.core.change.action import Refused
-from bot.core.change.change import Argv, HostCheck, Plan
+from bot.core.change.change import Argv, HostCheck, Plan, Workload
 from bot.core.change.command import Command, write_script_call
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
@@ -181,6 +181,7 @@ def _build_plan(
         step_limit=STEP_TIMEOUT_SECONDS,
         precondition=tuple(_check_state(target, "unchanged") for target in affected_containers),
         verify=tuple(_check_state(target, "restarted") for target in affected_containers),
+        workloads=tuple(Workload(kind="container", name=target.label) for target in affected_containers),
         replan=True,
         side_effects=tuple(f"{other.label} shares the network of {container.label}" for other in dependents),
         risk=Risk.HIGH,

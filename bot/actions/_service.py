@@ -14,11 +14,11 @@ from bot.actions._common import (
 )
 from bot.actions._ssh_protection import explain_protected_service, read_ssh_connection
 from bot.core.change.action import Params, Refused
-from bot.core.change.change import Argv, CompareMode, HostCheck
+from bot.core.change.change import MAX_READY_TIMEOUT, Argv, CompareMode, HostCheck
 from bot.core.change.command import Command
 from bot.core.change.config_test import TEST_CONFIG_COMMAND
 from bot.core.change.guide import Guide, Target
-from bot.core.change.pid_files import MAIN_PROCESS_COMMAND
+from bot.core.change.pid_files import MAIN_PROCESS_COMMAND, NOT_RUNNING
 from bot.core.errors import suggest_name
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
@@ -41,6 +41,8 @@ class ServiceParams(Params):
     unit: str = Field(min_length=1, max_length=255)
     """The name that the service manager uses: "nginx.service" under systemd, "nginx" elsewhere. A restart also takes a
     socket unit, such as "app.socket"."""
+    ready_timeout: int | None = Field(default=None, ge=1, le=MAX_READY_TIMEOUT)
+    """Seconds that it gets to become ready. The default is the setting of the same name."""
 
 
 def build_services_probe(changes: Sequence[ServiceParams]) -> Probe[UnitDetailsFacts]:
@@ -64,7 +66,13 @@ def list_services(snapshot: Snapshot) -> Sequence[Target]:
 
 
 def build_service_guide(risk: str) -> Guide:
-    return Guide(risk=risk, example={"unit": "nginx"}, complete=complete_unit, list_targets=list_services)
+    return Guide(
+        risk=risk,
+        example={"unit": "nginx"},
+        value_params=frozenset({"ready_timeout"}),
+        complete=complete_unit,
+        list_targets=list_services,
+    )
 
 
 def require_services(snapshot: Snapshot) -> UnitsFacts | Refused:
@@ -123,6 +131,16 @@ def check_not_restarted(manager: str, unit: Unit) -> tuple[HostCheck, ...]:
     return (check_same_process(unit.main_pid, start_time), check_main_process(unit.name, unit.invocation))
 
 
+def check_reloaded(manager: str, unit: Unit) -> tuple[HostCheck, ...]:
+    """A reload may replace the main process, as HAProxy's does without a master process."""
+    if manager == "systemd":
+        return (check_unit_property(unit.name, "ActiveState", "active"), _check_invocation(unit, CompareMode.EQUALS))
+    argv = (MAIN_PROCESS_COMMAND, unit.name, NOT_RUNNING)
+    return (
+        HostCheck(about=f"main process of {unit.name}", argv=argv, expect=NOT_RUNNING, compare=CompareMode.DIFFERS),
+    )
+
+
 def check_restarted(manager: str, unit: Unit) -> tuple[HostCheck, ...]:
     if manager == "systemd":
         return (check_unit_property(unit.name, "ActiveState", "active"), _check_invocation(unit, CompareMode.DIFFERS))
@@ -156,6 +174,7 @@ def declare_commands(verb: str) -> tuple[Command, ...]:
             types={"property": property_pattern, "unit": SYSTEMD_UNIT_PATTERN},
         ),
         Command("read", f"{MAIN_PROCESS_COMMAND} <unit>", types={"unit": UNIT_PATTERN}),
+        Command("read", f"{MAIN_PROCESS_COMMAND} <unit> {NOT_RUNNING}", types={"unit": UNIT_PATTERN}),
         Command("change", f"{TEST_CONFIG_COMMAND} <unit>", "<unit>", types={"unit": UNIT_PATTERN}),
         *(
             Command(

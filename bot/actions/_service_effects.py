@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from bot.actions._ssh_protection import explain_protected_service, read_ssh_connection
 from bot.core.change.action import Refused
-from bot.core.change.change import Plan
+from bot.core.change.change import Plan, Workload
 from bot.core.change.config_test import CONFIG_TESTS, TEST_CONFIG_COMMAND
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
@@ -98,6 +98,9 @@ def add_affected_units(
         overflow_note = ""
     if not units:
         return plan
+    if effect == "restarts":
+        services = [Workload(kind="unit", name=name) for name in units if name in facts.units]
+        plan = plan.model_copy(update={"workloads": (*plan.workloads, *services)})
     warning = f"systemd also {effect} {', '.join(units[:MAX_LISTED_UNITS])}{overflow_note}"
     return prepend_warning(plan, warning, [f"systemd also {effect} {unit}" for unit in units])
 

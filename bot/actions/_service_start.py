@@ -5,7 +5,7 @@ from functools import partial
 from bot.actions._common import check_unit_property, strip_service_suffix
 from bot.actions._service import RESTART_TIMEOUT_SECONDS, build_manager_command
 from bot.core.change.action import Refused
-from bot.core.change.change import CompareMode, HostCheck, Plan
+from bot.core.change.change import CompareMode, HostCheck, Plan, Workload
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND, NOT_RUNNING
 from bot.core.report.report import Risk
 from bot.probes.unit_details import UnitDetails
@@ -24,6 +24,7 @@ def plan_start(manager: str, unit: UnitDetails) -> Plan | Refused:
         steps=(*reset_steps, build_manager_command(manager, unit.name, "restart")),
         precondition=(down_check,),
         verify=(up_check,),
+        workloads=(Workload(kind="unit", name=unit.name),),
         replan=True,
         risk=Risk.HIGH,
         step_limit=RESTART_TIMEOUT_SECONDS,

@@ -14,7 +14,7 @@ from bot.actions._container_effects import add_data_loss_of_processes, list_proc
 from bot.actions._service_effects import add_missing_test
 from bot.actions._ssh_protection import explain_protected_host_network, explain_protected_process, read_ssh_connection
 from bot.core.change.action import Action, Params, Refused
-from bot.core.change.change import Argv, HostCheck, Plan
+from bot.core.change.change import MAX_READY_TIMEOUT, Argv, HostCheck, Plan, Workload
 from bot.core.change.command import Command, write_script_call
 from bot.core.change.guide import Guide, Target
 from bot.core.change.readable import is_script
@@ -62,12 +62,15 @@ class ContainerRestart(Params):
     """The Kubernetes pod, as "namespace/name". Omit it for Docker and Podman."""
     container: str = Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.@-]{0,199}$")
     """The name of the container in that pod. Without a pod, its name or ID, or NAME@USER if it is rootless."""
+    ready_timeout: int | None = Field(default=None, ge=1, le=MAX_READY_TIMEOUT)
+    """Seconds that it gets to become ready. The default is the setting of the same name."""
 
 
 def plan(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused:
     restart_plan = _plan_in_pod(params, snapshot) if params.pod else _plan_with_engine(params, snapshot)
     if isinstance(restart_plan, Refused):
         return restart_plan
+    restart_plan = restart_plan.model_copy(update={"ready_timeout": params.ready_timeout or 0})
     return add_missing_test(restart_plan, "the server runs in a container")
 
 
@@ -141,6 +144,7 @@ def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan
         step_limit=START_TIMEOUT_SECONDS + 60,
         precondition=(check_same_process(process.pid, process.start_time),),
         verify=(check,),
+        workloads=(Workload(kind="pod", name=process.container, place=process.pod),),
         replan=True,
         risk=Risk.HIGH,
         summary=f"restart container {process.container} of pod {process.pod}",
@@ -219,6 +223,7 @@ ACTION = Action(
     guide=Guide(
         risk="high",
         example={"pod": "shop/web-7d9f", "container": "nginx"},
+        value_params=frozenset({"ready_timeout"}),
         complete=complete_container,
         list_targets=list_containers,
     ),

@@ -14,7 +14,7 @@ from bot.actions._common import (
 )
 from bot.actions._ssh_protection import explain_protected_process, explain_protected_service, read_ssh_connection
 from bot.core.change.action import Action, Refused
-from bot.core.change.change import HostCheck, Plan
+from bot.core.change.change import HostCheck, Plan, Workload
 from bot.core.change.command import Command, write_script_call
 from bot.core.change.guide import Guide
 from bot.core.report.report import Risk
@@ -34,6 +34,8 @@ have line breaks."""
 
 WAIT_SECONDS = 90
 """Seconds that a process gets to exit when no SIGKILL follows. This is systemd's default stop timeout."""
+RESPAWN_SECONDS = 10
+"""Seconds that a supervisor gets to start a terminated server again."""
 
 # SIGCONT lets a stopped process handle the SIGTERM, as systemd does.
 _TERMINATE = (
@@ -92,6 +94,8 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         step_limit=wait_seconds + 30,
         precondition=(check_same_process(process.pid, process.start_time),),
         verify=(HostCheck(about=subject, argv=("sh", "-c", READ_STATE, "sh", pid, start_time), expect="ended"),),
+        workloads=(Workload(kind="process", name=process.process, place=process.netns_label),),
+        ready_timeout=RESPAWN_SECONDS,
         replan=True,
         risk=Risk.HIGH,
         summary=f"terminate {process.process}[{pid}] {location_phrase}",

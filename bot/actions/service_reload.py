@@ -7,12 +7,13 @@ from bot.actions._service import (
     build_service_guide,
     build_services_probe,
     check_not_restarted,
+    check_reloaded,
     declare_commands,
     find_running_service,
 )
 from bot.actions._service_effects import add_config_test
 from bot.core.change.action import Action, Refused
-from bot.core.change.change import Plan
+from bot.core.change.change import Plan, Workload
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 
@@ -24,12 +25,13 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
     manager, unit = result
     if unit.can_reload is False:
         return Refused(f"{unit.name} does not support reloading (CanReload=no): restart it instead", final=True)
-    not_restarted_checks = check_not_restarted(manager, unit)
     can_reload_checks = (check_unit_property(unit.name, "CanReload", "yes"),) if manager == "systemd" else ()
     reload_plan = Plan(
         steps=(build_manager_command(manager, unit.name, "reload"),),
-        precondition=(*can_reload_checks, *not_restarted_checks),
-        verify=not_restarted_checks,
+        precondition=(*can_reload_checks, *check_not_restarted(manager, unit)),
+        verify=check_reloaded(manager, unit),
+        workloads=(Workload(kind="unit", name=unit.name),),
+        ready_timeout=params.ready_timeout or 0,
         replan=True,
         risk=Risk.MEDIUM,
         summary=f"reload {unit.name} (main process {unit.main_pid})",

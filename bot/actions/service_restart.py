@@ -9,7 +9,6 @@ from bot.actions._keepalived_restart import KEEPALIVED_PROBES, add_failover, is_
 from bot.actions._service import (
     RESTART_TIMEOUT_SECONDS,
     SYSTEMD_UNIT_PATTERN,
-    UNIT_PATTERN,
     ServiceParams,
     build_manager_command,
     build_service_guide,
@@ -26,9 +25,8 @@ from bot.actions._service_effects import add_affected_units, add_config_test, ad
 from bot.actions._service_start import plan_start
 from bot.actions._ssh_protection import explain_protected_service, read_ssh_connection
 from bot.core.change.action import Action, Refused
-from bot.core.change.change import CompareMode, Plan
+from bot.core.change.change import CompareMode, Plan, Workload
 from bot.core.change.command import Command, write_script_call
-from bot.core.change.pid_files import MAIN_PROCESS_COMMAND, NOT_RUNNING
 from bot.core.report.report import Risk
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
@@ -48,6 +46,13 @@ WATCH_SERVICE = (
 
 
 def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
+    result = _plan_for_state(params, snapshot)
+    if isinstance(result, Refused):
+        return result
+    return result.model_copy(update={"ready_timeout": params.ready_timeout or 0})
+
+
+def _plan_for_state(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
     facts = require_services(snapshot)
     if isinstance(facts, Refused):
         return facts
@@ -97,6 +102,7 @@ def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
         steps=(build_manager_command(manager, unit.name, "restart"),),
         precondition=check_not_restarted(manager, unit),
         verify=check_restarted(manager, unit),
+        workloads=(Workload(kind="unit", name=unit.name),),
         replan=True,
         risk=Risk.HIGH,
         step_limit=RESTART_TIMEOUT_SECONDS,
@@ -172,6 +178,7 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
             check_start_time(socket.name, socket.started, CompareMode.DIFFERS),
             *(check for unit in running_services for check in check_restarted("systemd", unit)),
         ),
+        workloads=(Workload(kind="unit", name=socket.service or socket.name),),
         replan=True,
         risk=Risk.HIGH,
         step_limit=RESTART_TIMEOUT_SECONDS,
@@ -196,7 +203,6 @@ COMMANDS = (
     ),
     Command("change", "systemctl start <units...>", "<units...>", types=_PLACEHOLDER_PATTERNS),
     Command("change", "systemctl reset-failed <unit>", "<unit>", types=_PLACEHOLDER_PATTERNS),
-    Command("read", f"{MAIN_PROCESS_COMMAND} <unit> {NOT_RUNNING}", types={"unit": UNIT_PATTERN}),
 )
 ACTION = Action(
     name="service.restart",

@@ -328,6 +328,8 @@ async def open_app(
         observer=observer,
         kubernetes=clusters,
         history=store.history,
+        ready_timeout=settings.ready_timeout,
+        test_connections=settings.test_connections,
         paths=LazyPathService(base_inventory, playbooks, observer, clock, settings.concurrency),
     )
     sweep_config = FileSweepConfig(settings.own_files, inventory, playbooks, policy.policy)

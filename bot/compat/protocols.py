@@ -5,7 +5,9 @@ The features that need an added method or parameter find no data, and everything
 
 import inspect
 from collections.abc import Callable
+from datetime import UTC, datetime
 from importlib import import_module
+from typing import Any
 
 
 async def _return_empty_dict(*_args: object, **_kwargs: object) -> dict[str, object]:
@@ -23,6 +25,11 @@ async def _fail_probe(_host: object, _variant: object) -> object:
     )
 
 
+async def _read_nothing(host: Any, *_args: object, **_kwargs: object) -> object:
+    """A visit without facts. A failure would keep a restart from running."""
+    return import_module("bot.core.visit.snapshot").Snapshot(host.name, datetime.now(UTC), 0.0, "", {})
+
+
 async def _refuse_private_read(_request: object, _account: object) -> object:
     raise import_module("bot.core.errors").RequestError("this bot has no private reads")
 
@@ -33,7 +40,7 @@ def _resolve_nothing(_name: str) -> bool:
 
 ADDED_METHODS: dict[str, dict[str, Callable[..., object]]] = {
     "bot.adapters.ssh.client_config:Machine": {"resolves": _resolve_nothing},
-    "bot.engine.change.context:ObserverPort": {"run_probe": _fail_probe},
+    "bot.engine.change.context:ObserverPort": {"run_probe": _fail_probe, "visit_with": _read_nothing},
     "bot.engine.ports.operations:Operations": {"read_private": _refuse_private_read},
     "bot.engine.ports.store:FleetHistory": {
         "config_changes": _return_empty_dict,

@@ -49,6 +49,7 @@ from bot.engine.address_cache import AddressCache
 from bot.engine.change import kill_switch as halt
 from bot.engine.change.offers import list_planning_probes, propose_offers
 from bot.engine.change.path_fixes import add_flow_proposals, add_proposals
+from bot.engine.change.recovery import close_after_diagnosis, close_after_path
 from bot.engine.change.service import ChangeService
 from bot.engine.compute import MAX_INLINE_ROWS, compute, is_large_visit
 from bot.engine.diagnosis.compare import add_stored_events
@@ -189,6 +190,7 @@ class OperationsService:
         get_verdict = partial(build_report, plan, host_reports, self.clock.now())
         with early_verdict.report_if_slow(lambda: _wrap_verdict(get_verdict()), "preparing fixes"):
             host_reports = await asyncio.gather(*map(propose, plan.hosts, host_reports))
+            await close_after_diagnosis(self.change_service, plan, host_reports)
         report = build_report(plan, host_reports, self.clock.now())
         unlogged = await record_run(self.store, request, report)
         report = await self._record_result(plan, report, silences, now)
@@ -360,6 +362,7 @@ class OperationsService:
         if question.with_leads:
             with early_verdict.report_if_slow(get_verdict, "looking for leads"):
                 report = await pinned_service._lead_finder.add_to_path(report)
+        await close_after_path(self.change_service, question, report)
         if actor.kind == "assistant":
             return report
         with early_verdict.report_if_slow(get_verdict, "preparing fixes"):

@@ -113,6 +113,7 @@ findings:
       namespace: {value: rs.netns_label, label: Network namespace}
     inspect:
       - {run: "ipvsadm -Ln {rs.service_option} {rs.service_address}", netns: rs.netns}
+    traffic: ipvs
     fixes:
       # A manually built table that nothing describes may be intentional, so no fix is proposed for it.
       - when: inventory_has_service || kubernetes_has_service || table.owner != ""
@@ -344,6 +345,7 @@ findings:
       namespace: {value: rs.netns_label, label: Network namespace}
     inspect:
       - {run: "ipvsadm -Ln {rs.service_option} {rs.service_address}", netns: rs.netns}
+    traffic: ipvs
     fixes:
       # The entry is harmless, and keepalived would add it again. A configuration that was not read may list it too.
       - when: rs.configured_at == "" && size(ipvs.unseen) == 0

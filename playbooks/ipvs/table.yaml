@@ -36,6 +36,8 @@ findings:
       namespace: {value: table.netns_label, label: Network namespace}
     inspect:
       - {run: "ipvsadm -L --timeout", netns: id}
+    intermittent: true
+    traffic: ipvs
     fixes:
       - steps:
           - ipvs.timeouts: {netns: "{id}", tcpfin: 30}

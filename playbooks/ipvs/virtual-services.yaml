@@ -127,6 +127,7 @@ findings:
       namespace: {value: vs.netns_label, label: Network namespace}
     inspect:
       - {run: "ipvsadm -Ln", netns: vs.netns}
+    traffic: ipvs
     fixes:
       - when: size(healthy) > 0 && unit != "" && size(undone_by_restart) == 0
         steps:

@@ -183,6 +183,7 @@ findings:
     evidence:
       waiting: {value: l.waiting, label: Waiting, unit: connections}
       limit: {value: l.limit, label: Backlog, unit: connections}
+    intermittent: true
     manual_steps:
       - text: Find the process, and check whether it is accepting slowly or not at all
         command: show queues port={flow_route.port}

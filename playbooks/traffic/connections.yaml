@@ -65,6 +65,7 @@ findings:
       namespace: {value: f.netns_label, label: Network namespace}
     inspect:
       - {run: "ss -tuanop | grep -F -- {f.to} | head", netns: f.netns}
+    traffic: peer
     manual_steps:
       - when: f.direction == "outbound" && f.protocol == "tcp"
         text: Capture the headers to see what is sent and what comes back

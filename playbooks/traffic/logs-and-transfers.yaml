@@ -331,6 +331,8 @@ findings:
       namespace: {value: t.netns_label, label: Network namespace}
     inspect:
       - {run: "ss -tin | grep -A 1 -F -- {t.peer}", netns: t.netns}
+    intermittent: true
+    traffic: peer
     fixes:
       - when: scaling_off
         steps:

@@ -65,6 +65,7 @@ findings:
       - {run: "journalctl -t Keepalived_vrrp -n 30", when: '!keepalived_log.source.startsWith("/")'}
       - run: grep Keepalived_vrrp {keepalived_log.source} | tail -n 30
         when: keepalived_log.source.startsWith("/")
+    intermittent: true
     fixes:
       - when: "!realtime && !denied"
         steps:

@@ -1,4 +1,5 @@
 """Random sequences of requests, approvals and rollbacks keep a real IPVS service working, while servers die and return.
+Others restart the replicas of a service that stall, recover, start slowly or fail to start.
 
 `make chaos` runs longer sequences. SEQUENCE_SEED, SEQUENCE_RUNS and SEQUENCE_STEPS select them.
 """
@@ -16,10 +17,13 @@ from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.errors import RequestError
 from bot.core.people import AccountStatus
 from netdiag_demo import Fleet
+from tests.lab.conftest import PEOPLE
 from tests.lab.prune_network import build_network, remove_services, start_peers, watch_clients
+from tests.lab.replicas import REPLICAS
+from tests.lab.restart_scenario import RestartScenario
 from tests.lab.session import ALICE, BOB, CAROL, LabSession, open_session
 
-pytestmark = [pytest.mark.needs("fleet:ipvs"), pytest.mark.asyncio(loop_scope="module")]
+pytestmark = pytest.mark.asyncio(loop_scope="module")
 
 # The short sequence of this seed has every kind of change, and approves a prune after the other servers have died.
 FIRST_SEED = int(os.environ.get("SEQUENCE_SEED", "38541"))
@@ -205,6 +209,7 @@ async def network(ipvs_lab):
     return ipvs_lab
 
 
+@pytest.mark.needs("fleet:ipvs")
 @pytest.mark.parametrize("seed", SEEDS)
 async def test_no_change_breaks_the_service_and_every_rollback_works(network, seed, tmp_path, monkeypatch):
     monkeypatch.setattr("bot.actions.ipvs_prune.UNCHANGED_SECONDS", 0)
@@ -218,3 +223,14 @@ async def test_no_change_breaks_the_service_and_every_rollback_works(network, se
         finally:
             await remove_services(network)
     assert scenario.counts.keys() == {"changes", "rollbacks"}, "netdiag refused so much that nothing was tested"
+
+
+@pytest.mark.needs("fleet")
+@pytest.mark.timeout(60 * STEPS)
+@pytest.mark.parametrize("seed", SEEDS)
+async def test_fixed_means_served_and_a_rollout_takes_down_one_replica_at_most(seed, tmp_path):
+    async with (
+        Fleet.up(tmp_path / "fleet", hosts=len(REPLICAS), people=PEOPLE) as fleet,
+        open_session(fleet, tmp_path) as netdiag,
+    ):
+        await RestartScenario(fleet, netdiag, random.Random(seed)).run(STEPS // 3 + 1)

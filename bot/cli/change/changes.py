@@ -4,8 +4,10 @@ The approver is always the operating-system user. If no bot is running, each com
 crashed process left unfinished.
 """
 
+import asyncio
 import json
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from datetime import UTC, datetime
 from enum import StrEnum
 from types import MappingProxyType
@@ -45,7 +47,7 @@ from bot.core.change.sequence import overall_risk
 from bot.core.change.wording import describe_persistence, describe_until_restart
 from bot.core.hosts.host import Host
 from bot.core.people import AccountStatus
-from bot.core.status.change import ChangeStatus, Records, change_status
+from bot.core.status.change import ChangeStatus, Phase, Records, change_status, describe_wait
 from bot.core.text import format_count, sanitize_text
 from bot.core.timestamps import humanize_timestamps
 from bot.engine.change.search import list_changes_of
@@ -188,7 +190,7 @@ def approve(
 
     You approve as your operating-system user. A running bot applies the change; if there is none, this command does.
 
-    Exit status: 0 done or more approvals needed, 1 refused or not done, 3 unknown.
+    Exit status: 0 done or more approvals needed, 1 refused, not done or the service is down, 3 unknown.
 
     Examples:
       netdiag approve c0ffee
@@ -211,7 +213,7 @@ def approve(
             return decision.record, ""
         with terminal.stderr().status(f"applying {decision.record.change.id} on {decision.record.change.host}"):
             try:
-                settled_record = await app.change_service.wait_until_settled(decision.record.change.id)
+                settled_record = await _wait_with_progress(app, decision.record.change.id)
                 related_records.update(await read_related(app.store, [settled_record]))
             except StoreUnavailable as error:
                 return decision.record, f"the approval is stored, but this process cannot apply it: {error}"
@@ -219,6 +221,34 @@ def approve(
 
     record, refusal = _run_reconciled(work, **paths)
     _report_result(record, refusal, output, related_records=related_records)
+
+
+async def _wait_with_progress(app: "App", change_id: str) -> ChangeRecord:
+    """Wait until the change is settled, and print what it is waiting for: a service may need minutes."""
+    is_settled = asyncio.Event()
+
+    async def settle() -> ChangeRecord:
+        try:
+            return await app.change_service.wait_until_settled(change_id)
+        finally:
+            is_settled.set()
+
+    record, _ = await asyncio.gather(settle(), _print_progress(app, change_id, is_settled))
+    return record
+
+
+async def _print_progress(app: "App", change_id: str, is_settled: asyncio.Event) -> None:
+    printed = {""}
+    while not is_settled.is_set():
+        with suppress(StoreUnavailable):  # waiting for the change reports an outage
+            record = await app.change_service.get_record(change_id)
+            progress = describe_wait(record, await read_related(app.store, [record]))
+            if progress not in printed:
+                printed.add(progress)
+                terminal.stderr().print(Text(humanize_timestamps(sanitize_text(progress, 600), terminal.today())))
+        with suppress(TimeoutError):
+            async with asyncio.timeout(app.change_service.poll_interval):
+                await is_settled.wait()
 
 
 def _confirm_approval(change: str, **paths: Any) -> str:
@@ -342,7 +372,7 @@ def _report_result(
         if status.hosts:
             out.print(indent_lines(Text(f"{status.progress_text}: {view.describe_hosts(status, terminal.today())}")))
         out.print(Group(*view.output_lines(record), *view.settling_lines(record)), crop=False)
-    if refusal:
+    if refusal or Phase.DOWN in (status.phase, *(host.phase for host in status.hosts)):
         raise typer.Exit(EXIT_NOT_DONE)
     if record.state is ChangeState.PENDING:
         raise typer.Exit(0)

@@ -34,6 +34,7 @@ from bot.core.change.wording import (
     format_step,
     group_by_hosts,
     label_steps,
+    list_request_params,
 )
 from bot.core.durations import format_exact_duration
 from bot.core.people import format_actor
@@ -54,6 +55,12 @@ STYLES = {
 IRREVERSIBLE = "none, this change is irreversible"
 LABEL_WIDTH = 14
 """The width of the labels, so that the rows line up."""
+RECHECK_RESULTS = {
+    Effect.RESOLVED: "still fixed",
+    Effect.RECURRED: "the problem was back",
+    Effect.PERSISTS: "the problem was still there",
+    Effect.DOWN: "the service was down",
+}
 STATES_WITH_REASON = frozenset({ChangeState.FAILED, ChangeState.DENIED, ChangeState.UNKNOWN})
 
 
@@ -73,6 +80,8 @@ def render_changes(
         status = change_status(record, related or {}, now)
         state = ChangeState.EXPIRED if is_expired(record, now) else record.state
         style = "yellow" if status.phase in (Phase.INCOMPLETE, Phase.PARTLY_ROLLED_BACK) else STYLES.get(state, "dim")
+        if status.phase is Phase.DOWN:
+            style = "red"
         title_grid = Table.grid(padding=(0, 1))
         hosts_label = Text(f"{sanitize_text(describe_change_hosts(record.change))}:", style="bold", no_wrap=True)
         title_grid.add_row(hosts_label, Text(f"{format_title(record)}  ").append(status.label, style=style))
@@ -271,20 +280,20 @@ def _command_lines(label: str, commands: Sequence[str]) -> list[RenderableType]:
 
 def describe_effect(record: ChangeRecord) -> str:
     label = find_phase(record, parse_timestamp(record.change.created)).label
-    if record.effect_note:
-        return f"{label}: {sanitize_text(record.effect_note, 600)}"
+    if note := record.effect_note or record.progress:
+        return f"{label}: {sanitize_text(note, 600)}"
     return label
 
 
 def describe_recheck(record: ChangeRecord, now: datetime | None) -> str:
     if awaits_recheck(record):
         delay = format_exact_duration(int(RECHECK_DELAY.total_seconds()))
-        return f"due {delay} after the fix; without a running bot, run: netdiag changes show {record.change.id}"
+        return f"due {delay} after the change; without a running bot, run: netdiag changes show {record.change.id}"
     if not record.rechecked_at:
         return ""
     if record.recheck_error:
         return f"inconclusive: {sanitize_text(record.recheck_error, 600)}"
-    result = "still fixed" if record.effect is Effect.RESOLVED else "the problem was back"
+    result = RECHECK_RESULTS.get(record.effect, "no problem was found")
     return f"{result}, {format_utc(parse_timestamp(record.rechecked_at), now)}"
 
 
@@ -298,7 +307,14 @@ def describe_hosts(status: ChangeStatus, now: datetime | None) -> str:
 
 
 def settling_lines(record: ChangeRecord) -> Iterator[RenderableType]:
-    """Instructions for manually resolving an unknown outcome."""
+    """Instructions for manually resolving an unknown outcome, or for requesting a fix that was cancelled."""
+    change = record.change
+    if record.state is ChangeState.STALE and change.is_proposed_fix and not record.intent_at:
+        params = [f"{name}={value}" for name, value in list_request_params(change).items()]
+        yield indent_lines(Text("to make this change anyway, request it:"))
+        yield command_line(
+            f"{format_command(('netdiag', 'propose', change.host, change.action, *params))} --reason ...", 4
+        )
     if record.state is ChangeState.UNKNOWN:
         yield indent_lines(Text("if the outcome stays unknown, check the host and record it:"))
         yield command_line(

@@ -84,6 +84,7 @@ STATEMENTS: Mapping[str, tuple[Statement, ...]] = {
         _brief_statement("measured", "{note}"),
         _brief_statement("next step", "change {follow_up}"),
     ),
+    "ReadinessAwaited": (_brief_statement("", "{note}"),),
     "EffectRechecked": (_brief_statement("effect", "{effect}"), _brief_statement("measured", "{note}")),
     "RolloutStopped": (_brief_statement("", "{summary}"), _brief_statement("cause", "{stopped}")),
     "PolicyText": (_brief_statement("policy", "{version}"), Statement("text", "{text:lines}")),

@@ -3,7 +3,7 @@
 import hashlib
 from collections.abc import Mapping
 from enum import StrEnum
-from typing import Any
+from typing import Any, Literal
 
 from pydantic import Field
 
@@ -13,6 +13,8 @@ from bot.core.report.report import Risk
 
 Argv = tuple[str, ...]
 """One command as an argument vector. The arguments are never joined or expanded by a shell."""
+
+MAX_READY_TIMEOUT = 3600
 
 PATH_PLAYBOOK = "path"
 """The playbook of the changes that `netdiag path` proposes."""
@@ -53,6 +55,19 @@ class HostCheck(FrozenModel):
     guard: bool = _omit_if_empty(False)
     """Marks a precondition that makes the change safe, but is about something that the change does not alter. The host
     tests it just before the steps, and no rollback depends on it. Never repeat it in `Plan.verify`."""
+
+
+class Workload(FrozenModel):
+    """A service, container or process that a change interrupts."""
+
+    kind: Literal["unit", "container", "pod", "process"]
+    name: str
+    """The name of the unit, container or process."""
+    place: str = _omit_if_empty()
+    """The pod of a container, or the label of a process's network namespace."""
+
+    def __str__(self) -> str:
+        return f"{self.place} ({self.name})" if self.kind == "pod" else self.name
 
 
 class Undo(FrozenModel):
@@ -148,6 +163,10 @@ class Plan(FrozenModel):
     """What stays as it is until a restart, as a sentence. The card and the result show it, unless a restart follows."""
     why: str = _omit_if_empty()
     """What netdiag has measured that justifies the change, as a sentence. The card shows it with the reason."""
+    workloads: tuple[Workload, ...] = _omit_if_empty(())
+    """What it restarts, reloads or terminates. netdiag then waits until their earlier listeners are accepting again."""
+    ready_timeout: int = _omit_if_empty(0, ge=0, le=MAX_READY_TIMEOUT)
+    """Seconds to wait for `workloads`. netdiag replaces 0 with the setting of the same name."""
 
     @property
     def old_state(self) -> tuple[HostCheck, ...]:
@@ -277,6 +296,11 @@ class Change(FrozenModel):
             if not document["plan"][field_name]:
                 del document["plan"][field_name]
         return write_canonical_json(document)
+
+    @property
+    def is_proposed_fix(self) -> bool:
+        """Whether only a finding justifies it. A request has a reason, and a later step completes an earlier one."""
+        return bool(self.finding) and not (self.reason or self.reverts or self.follows)
 
     @property
     def digest(self) -> str:

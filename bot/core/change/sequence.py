@@ -1,9 +1,9 @@
 """Multi-step fixes. The first change's hash covers the later steps. Each is stored when it is due to run."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Protocol, Self, TypeVar
 
-from bot.core.change.change import Argv, Change, CompareMode, HostCheck, Plan
+from bot.core.change.change import Argv, Change, CompareMode, HostCheck, Plan, Workload
 from bot.core.change.policy import RISK_ORDER, effective_risk
 from bot.core.report.report import Risk
 
@@ -94,6 +94,15 @@ def strictest_risk(change: Change) -> Risk:
     """The highest risk that the approval covers. An irreversible step counts as high."""
     risks = (effective_risk(risk, reversible=reversible) for _, risk, reversible in list_risks(change))
     return max(risks, key=RISK_ORDER.__getitem__)
+
+
+def is_disruptive(change: Change) -> bool:
+    """Whether it may interrupt traffic. Only a reversible change with a low risk does not."""
+    return strictest_risk(change) is not Risk.LOW
+
+
+def list_workloads(steps: Iterable[Change]) -> tuple[Workload, ...]:
+    return tuple(dict.fromkeys(workload for step in steps for workload in step.plan.workloads))
 
 
 def invalidates(before: Plan, plan: Plan) -> bool:

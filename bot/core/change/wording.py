@@ -7,13 +7,22 @@ from bot.core.audit.sentences import choose_label
 from bot.core.change.change import Change, OtherHost, Outline
 from bot.core.change.legacy_text import read_plan_title
 from bot.core.change.readable import format_command, list_readable_commands
-from bot.core.change.sequence import is_reversible, list_irreversible_steps, list_repeated_steps, list_steps
+from bot.core.change.sequence import (
+    is_disruptive,
+    is_reversible,
+    list_irreversible_steps,
+    list_repeated_steps,
+    list_steps,
+    list_workloads,
+)
+from bot.core.durations import format_exact_duration
 from bot.core.numbers import format_approximate
 from bot.core.report.report import EvidenceUnit, Proposal, Risk
 from bot.core.text import sanitize_text
 
 UNFINISHED = "Not finished"
 WATCH = "Watch"
+NOTHING_TO_MEASURE = "it was requested directly, so there is no symptom to measure"
 MAX_HOSTS_LENGTH = 50
 """The length of a list of hosts, or of a pattern, that fits into a title."""
 
@@ -47,7 +56,13 @@ def describe_other_hosts(change: Change) -> str:
     """Every host of a rollout, in order. "" for a single host."""
     if not change.others:
         return ""
-    return f"{change.host} first, then {', '.join(list_hosts(change)[1:])}; stops at the first failure"
+    if not is_disruptive(change):
+        return f"{change.host} first, then {', '.join(list_hosts(change)[1:])}; stops at the first failure"
+    order = f"one at a time ({', '.join(list_hosts(change))})"
+    if change.plan.workloads:
+        timeout = format_exact_duration(change.plan.ready_timeout)
+        return f"{order}; continues only when a host is ready, and stops if that takes more than {timeout}"
+    return f"{order}; stops at the first failure"
 
 
 def describe_skipped_hosts(change: Change) -> str:
@@ -109,6 +124,10 @@ def _list_other_outlines(change: Change) -> list[Outline]:
 
 
 def describe_verification(change: Change) -> str:
+    steps = list_steps(change)
+    if services := [str(workload) for workload in list_workloads(steps) if workload.kind != "process"]:
+        timeout = format_exact_duration(max(step.plan.ready_timeout for step in steps))
+        return f"netdiag waits up to {timeout} for {', '.join(services)} to be ready, and may connect to idle ports"
     if change.plan.runs:
         verification = "the script's exit status is checked"
     else:
@@ -237,6 +256,15 @@ def format_measure(value: Any, unit: str = "") -> str:
     if unit == "share":
         return f"{100 * value:.0f} %"
     return f"{format_approximate(value)} {unit}".rstrip()
+
+
+def join_sentences(*parts: str) -> str:
+    return " ".join(f"{part.rstrip('.')}." for part in parts if part)
+
+
+def list_request_params(change: Change) -> dict[str, str]:
+    """The parameters with which a user would request the same change."""
+    return {name: str(value) for name, value in change.with_.items() if value not in ("", None)}
 
 
 def join_measures(measures: Iterable[tuple[str, str]]) -> str:

@@ -306,7 +306,7 @@ def measure_evidence(
     playbook: Playbook, finding_id: str, fingerprint: str, snapshot: Snapshot, params: Mapping[str, Any]
 ) -> Mapping[str, Any] | None:
     """The evidence for a finding's scope, even if its condition no longer holds. None if the scope is gone."""
-    check = next((check for check in playbook.checks if check.id == finding_id), None)
+    check = playbook.find_check(finding_id)
     if check is None:
         return None
     plain_facts = PlainFacts.from_snapshot(snapshot).with_expectations(playbook)

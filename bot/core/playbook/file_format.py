@@ -228,6 +228,11 @@ class IncompleteSpec(FrozenModel):
     """CEL: whether so much is missing that their open faults must not be resolved. Default: false."""
 
 
+TrafficKind = Literal[
+    "accepted", "connected", "tcp", "udp", "forwarded", "fragments", "ipvs", "peer", "received", "any"
+]
+
+
 class FindingSpec(FrozenModel):
     """One problem that the playbook can find."""
 
@@ -292,6 +297,12 @@ class FindingSpec(FrozenModel):
     """Template: the cause in full and its consequences, shown with the evidence."""
     fixes: tuple[FixSpec, ...] = ()
     """Changes that can fix it."""
+    intermittent: bool = False
+    """Whether the cause remains while the symptom pauses, as a low limit does between two bursts. An approved fix then
+    runs even if the finding is not seen at that moment, provided that the host is still as its card says."""
+    traffic: TrafficKind | None = None
+    """The traffic that must be seen after a fix, in the scope's `netns`, before the problem counts as fixed. Without
+    it, the finding's item must still exist."""
     manual_steps: tuple[ManualStepSpec, ...] = ()
     """Steps for a person to take."""
     explains: tuple[str, ...] = ()

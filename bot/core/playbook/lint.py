@@ -212,6 +212,8 @@ def _compile_finding(
         inspect=compile_inspect(checker, path, finding_spec, variable_types),
         incomplete_checks=incomplete.checks if incomplete else (),
         keep_open=keep_open,
+        intermittent=finding_spec.intermittent,
+        traffic=finding_spec.traffic or ("any" if past else None),
     )
 
 

@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import Any
 
 from bot.core.cel.expression import Condition, Expression
-from bot.core.playbook.file_format import ExpectSpec, ParamSpec
+from bot.core.playbook.file_format import ExpectSpec, ParamSpec, TrafficKind
 from bot.core.playbook.lint_errors import PlaybookError
 from bot.core.playbook.template import Template, Text
 from bot.core.report.report import EvidenceUnit, Role, Severity
@@ -133,11 +133,13 @@ class FindingCheck:
     applies: Condition | None = None
     inspect: tuple[InspectRule, ...] = ()
     incomplete_checks: tuple[str, ...] = ()
+    """The checks that do not count as passed while this finding is present."""
     protocol: str | None = None
     """The only protocol that the finding can affect."""
-    """The checks that do not count as passed while this finding is present."""
     keep_open: Condition | None = None
     """Whether the open faults of those checks stay open."""
+    intermittent: bool = False
+    traffic: TrafficKind | None = None
 
     @property
     def late(self) -> Mapping[str, Expression]:
@@ -222,6 +224,9 @@ class Playbook:
             expressions += [measure.each, *measure.lets.values(), measure.value, measure.limit, *measure.scope.values()]
         for expression in filter(None, expressions):
             expression.prepare()
+
+    def find_check(self, finding_id: str) -> FindingCheck | None:
+        return next((check for check in self.checks if check.id == finding_id), None)
 
     @cached_property
     def check_ids(self) -> frozenset[str]:

@@ -56,6 +56,8 @@ class Phase(StrEnum):
     EXPIRED_AFTER_APPROVAL = "too-late", "expired before it could start"
     REPLACED = "replaced", "replaced by a newer proposal"
     RECURRED = "recurred", "applied, but the problem is back"
+    DOWN = "down", "applied, but the service is down"
+    UNNEEDED = "unneeded", "not run, no longer needed"
     PARTLY_ROLLED_BACK = "partly-undone", "partly rolled back"
 
 
@@ -75,6 +77,7 @@ _PHASE_BY_EFFECT = {
     Effect.UNKNOWN: Phase.EFFECT_UNKNOWN,
     Effect.NOT_MEASURED: Phase.APPLIED,
     Effect.RECURRED: Phase.RECURRED,
+    Effect.DOWN: Phase.DOWN,
 }
 
 
@@ -177,6 +180,14 @@ def change_status(record: ChangeRecord, related: Records, now: datetime, halt_re
     return ChangeStatus(record, phase, hosts, next_step, partly_applied)
 
 
+def describe_wait(record: ChangeRecord, related: Records) -> str:
+    """What a change, one of its steps or one of its other hosts is waiting for, or ""."""
+    for part in (record, *(related[change_id] for change_id in list_related(record) if change_id in related)):
+        if part.progress and part.state is ChangeState.DONE:
+            return f"on {part.change.host}, {part.progress}" if record.change.others else part.progress
+    return ""
+
+
 def list_related(record: ChangeRecord) -> list[str]:
     covered_ids = [step.change for step in record.change.later] + [other.change for other in record.change.others]
     covered_ids += [other.reverts for other in record.change.others]
@@ -194,14 +205,16 @@ def find_phase(record: ChangeRecord, now: datetime, halt_reason: str = "") -> Ph
         return Phase.HALTED
     if is_in_progress(record):
         return Phase.RUNNING_NEXT_STEP
-    if is_unfinished(record):
+    if is_unfinished(record) and record.effect is not Effect.DOWN:
         return Phase.ROLLBACK_UNFINISHED if record.change.reverts else Phase.UNFINISHED
+    is_completed_rollback = record.change.reverts and record.effect is not Effect.DOWN
     phase_by_state = {
         # an approved change with a fence was claimed before, and released because it could not be sent
         ChangeState.APPROVED: Phase.WAITING if record.fence else Phase.APPROVED,
         ChangeState.CLAIMED: Phase.APPROVED,
         ChangeState.INTENT: Phase.RUNNING,
-        ChangeState.DONE: Phase.ROLLBACK_DONE if record.change.reverts else _PHASE_BY_EFFECT[record.effect],
+        ChangeState.DONE: Phase.ROLLBACK_DONE if is_completed_rollback else _PHASE_BY_EFFECT[record.effect],
+        ChangeState.STALE: Phase.UNNEEDED if record.unneeded else Phase.STALE,
         ChangeState.REVERTED: Phase.AUTO_ROLLED_BACK,
     }
     if record.reverted_by:
@@ -235,7 +248,7 @@ def is_finished(record: ChangeRecord) -> bool:
 
 def has_succeeded(record: ChangeRecord) -> bool:
     """Whether a rollout may continue after this finished change. A rollback has no effect to measure."""
-    if record.state is not ChangeState.DONE:
+    if record.state is not ChangeState.DONE or record.effect is Effect.DOWN:
         return False
     return not is_unfinished(record) if record.change.reverts else record.effect in GOOD_EFFECTS
 

@@ -34,6 +34,12 @@ class FixStage(StrEnum):
     """The host had changed since it was read, so nothing was done."""
     RECURRED = "recurred"
     """It worked at first, but the problem is back."""
+    DOWN = "down"
+    """Applied, but the service did not come back."""
+    UNCONFIRMED = "unconfirmed"
+    """Applied, but no client was seen."""
+    UNNEEDED = "unneeded"
+    """The problem was no longer found, so nothing was done."""
 
 
 _STAGE_BY_PHASE: Mapping[Phase, FixStage] = {
@@ -44,8 +50,11 @@ _STAGE_BY_PHASE: Mapping[Phase, FixStage] = {
     Phase.UNKNOWN: FixStage.OUTCOME_UNKNOWN,
     Phase.DENIED: FixStage.DENIED,
     Phase.FAILED: FixStage.FAILED,
+    Phase.DOWN: FixStage.DOWN,
+    Phase.UNNEEDED: FixStage.UNNEEDED,
+    Phase.APPLIED: FixStage.UNCONFIRMED,
+    Phase.EFFECT_UNKNOWN: FixStage.EFFECT_UNKNOWN,
     **dict.fromkeys((Phase.NEEDS_NEXT_STEP, Phase.PERSISTS, Phase.UNFINISHED), FixStage.INEFFECTIVE),
-    **dict.fromkeys((Phase.EFFECT_UNKNOWN, Phase.APPLIED), FixStage.EFFECT_UNKNOWN),
     **dict.fromkeys((Phase.ROLLED_BACK, Phase.AUTO_ROLLED_BACK), FixStage.ROLLED_BACK),
     **dict.fromkeys((Phase.EXPIRED, Phase.EXPIRED_AFTER_APPROVAL), FixStage.EXPIRED),
     **dict.fromkeys((Phase.STALE, Phase.REPLACED), FixStage.STALE),

@@ -1,13 +1,15 @@
 """Applies one approved change to its host, at most once.
 
-    claim -> check the host's identity -> plan again -> recheck the approval and store the intent
-    -> send once -> read the answer -> confirm over a new connection -> settle
+    claim -> check the host's identity -> diagnose again -> plan again -> note what has to come back
+    -> recheck the approval and store the intent -> send once -> read the answer -> confirm over a new connection
+    -> settle
 
 Nothing is sent before the intent is stored, and nothing is ever sent again. If an answer is lost, the outcome is
 UNKNOWN and is settled later by reading the host (`bot.engine.change.reconcile`). Every other result is a stored state.
 """
 
 import asyncio
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
@@ -16,13 +18,19 @@ from bot.core.change.approval import ChangeOutcome, ChangeRecord, ChangeState, C
 from bot.core.change.change import Change
 from bot.core.change.host_program import MAX_RESPONSE_BYTES, MAX_SKEW_SECONDS, START_WINDOW_SECONDS
 from bot.core.change.script_output import SCRIPT_CHANGED, describe_failed_script
+from bot.core.diagnosis.fix_need import Cause, Need
 from bot.core.errors import ConfigError, RequestError
 from bot.core.gate.change_requests import format_change_request
 from bot.core.gate.requests import format_script_request, read_refusal
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.timestamps import parse_timestamp
+from bot.engine.change.baseline import store_baselines
+from bot.engine.change.client_traffic import store_old_sockets
 from bot.engine.change.context import ChangeContext
+from bot.engine.change.need import check_need
+from bot.engine.change.readiness import explain_known_outage
 from bot.engine.change.replan import find_new_objection
+from bot.engine.change.rollout import find_earlier_outage
 from bot.engine.ports.hosts import SLOW_LOGIN_SECONDS, ProgramOutput
 from bot.engine.ports.store import StoreUnavailable
 
@@ -61,7 +69,11 @@ async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord |
     claim_decision = await context.store.transact(
         change_id,
         lambda current: approval.claim_change(
-            current, accounts, _with_current_time(context, conditions), owner=context.owner
+            current,
+            accounts,
+            _with_current_time(context, conditions),
+            owner=context.owner,
+            lease=approval.choose_lease(current.change),
         ),
     )
     if isinstance(claim_decision, Declined):
@@ -75,7 +87,12 @@ async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord |
 
 async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
     change = record.change
-    obstacle = await _check_host_identity(context, host, change) or await _check_safety(context, host, change)
+    obstacle = await _check_host_identity(context, host, change)
+    if obstacle is None:
+        need = await check_need(context, host, record)
+        if need.cause is not Cause.PRESENT:
+            return await _withhold_fix(context, record, need)
+        obstacle = await _check_safety(context, host, change) or await _prepare_verification(context, host, change)
     if isinstance(obstacle, str):
         return await _release_change(context, record, obstacle)
     intent_result = await _write_intent(context, record, host)
@@ -99,8 +116,33 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
     if isinstance(output, ProgramOutput) and output.timed_out and isinstance(answer, host_response.NoResponse):
         answer = host_response.InProgress(int(host_program.max_duration(change, context.layout)))
     if isinstance(answer, host_response.Applied):
-        return await store_outcome(context, intent_result, await confirm_change(context, host, change))
-    return await store_outcome(context, intent_result, outcome_of_answer(answer, change))
+        outcome = await confirm_change(context, host, change)
+    else:
+        outcome = outcome_of_answer(answer, change)
+    if outcome.state is ChangeState.FAILED:
+        with suppress(StoreUnavailable):  # `store_outcome` keeps the outcome until the store is back
+            if outage := await explain_known_outage(context, host, change.plan.workloads):
+                outcome = replace(outcome, reason=f"the service is down: {outage}; {outcome.reason}")
+    return await store_outcome(context, intent_result, outcome)
+
+
+async def _withhold_fix(context: ChangeContext, record: ChangeRecord, need: Need) -> ChangeRecord | Postponed:
+    if need.cause is Cause.UNKNOWN:
+        reason = f"netdiag could not check that the fix is still needed: {need.reason}"
+        return await _release_change(context, record, reason)
+    is_unneeded = need.cause is Cause.GONE
+    decision = await context.store.transact(
+        record.change.id,
+        lambda current: approval.cancel_fix(current, need.reason, context.clock.now(), is_unneeded=is_unneeded),
+    )
+    return Postponed(decision.record, decision.reason) if isinstance(decision, Declined) else decision.record
+
+
+async def _prepare_verification(context: ChangeContext, host: Host, change: Change) -> str | None:
+    """Returns a reason if the change should be retried later."""
+    await store_old_sockets(context, host, change)
+    reason = await store_baselines(context, host, change)
+    return f"netdiag could not read the service's listeners: {reason}" if reason else None
 
 
 async def _write_intent(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
@@ -162,6 +204,8 @@ async def _check_host_identity(context: ChangeContext, host: Host, change: Chang
 
 async def _check_safety(context: ChangeContext, host: Host, change: Change) -> str | ChangeOutcome | None:
     """None if the change is still safe, a reason if it should be retried later, or the outcome if it is not."""
+    if outage := await find_earlier_outage(context, change):
+        return ChangeOutcome(ChangeState.STALE, f"nothing was sent: {outage}")
     objection = await find_new_objection(context, host, change)
     if objection is None:
         return None

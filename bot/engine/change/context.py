@@ -5,6 +5,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 
+from pydantic import ValidationError
+
 from bot.core.change.action import Action
 from bot.core.change.approval import ChangeOutcome, ChangeRecord, Conditions
 from bot.core.change.host_program import DEFAULT_LAYOUT, HostLayout
@@ -15,11 +17,13 @@ from bot.core.path.answer import PathReport
 from bot.core.path.question import PathQuestion
 from bot.core.people import AccountStatus, Actor
 from bot.core.playbook.playbook import Playbook
+from bot.core.report.report import Finding
 from bot.core.report.request import RunProgress
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.current_policy import current_policy
 from bot.engine.kubernetes import Kubernetes
+from bot.engine.ports import value_kinds
 from bot.engine.ports.chat import PeopleDirectory
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
@@ -39,6 +43,11 @@ class ObserverPort(Protocol):
 
     async def run_probe(self, host: Host, variant: Probe[Any]) -> VisitResult:
         """Like `quick_visit`, for one probe with parameters."""
+
+    async def visit_with(
+        self, host: Host, probe_names: Sequence[str], *, variants: Sequence[Probe[Any]], window: float
+    ) -> VisitResult:
+        """Like `visit`, with another window and with probes that are not in the catalog."""
 
 
 class PathTracer(Protocol):
@@ -82,6 +91,9 @@ class ChangeContext:
     """Keeps the counter totals of the visit that verifies a fix, and the open findings."""
     confirm_within: int = 20
     """Seconds that a host waits for confirmation before it rolls a change back."""
+    ready_timeout: int = field(default=120, kw_only=True)
+    test_connections: bool = field(default=True, kw_only=True)
+    """These two are settings."""
     owner: str = field(init=False)
     errors: dict[str, str] = field(init=False, default_factory=dict)
     unsaved_outcomes: dict[str, tuple[ChangeRecord, ChangeOutcome]] = field(init=False, default_factory=dict)
@@ -109,6 +121,13 @@ class ChangeContext:
             current_policy(self.policy, self.store, self.clock), self.store.read_halt_reason()
         )
         return Conditions(self.clock.now(), policy, host, halt_reason)
+
+    async def read_finding(self, change_id: str) -> Finding | None:
+        """The finding that a change is meant to fix, if it is still stored."""
+        try:
+            return Finding.model_validate(await self.store.get_value(value_kinds.FINDING, change_id))
+        except ValidationError:
+            return None
 
     async def read_voter_accounts(self, record: ChangeRecord) -> Mapping[str, AccountStatus]:
         accounts = {vote.actor: await self.directory.get_account(vote.actor) for vote in record.votes}

@@ -1,48 +1,23 @@
-"""Verifies that a change removed the symptom, because an applied setting is not necessarily effective.
+"""Verifies an applied change once, stores its effect, and proposes the next step if the finding remains.
 
-The playbook that reported the finding reads the host again, and its values for the same scope are compared. If the
-finding remains, the next step is proposed for approval. If it is gone but the same users are still affected, the change
-has not resolved it (`bot.core.diagnosis.remaining_impact`). A fix for a broken path is verified by retesting the path
-(`bot.engine.change.path_fixes`). `bot.engine.change.recheck` later checks that the fix still holds.
+`bot.engine.change.assessment` has the rules, and `bot.engine.change.recheck` later checks that the result still holds.
 """
 
-import asyncio
-from collections.abc import Mapping
-from dataclasses import dataclass
-from datetime import timedelta
-from typing import Any
+from dataclasses import replace
 
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect, Transitioned, mark_reverted, record_effect
 from bot.core.change.change import Change, FollowUp
-from bot.core.change.wording import UNFINISHED, WATCH, describe_measures, join_measures
-from bot.core.diagnosis.diagnosis import diagnose_snapshot, measure_evidence
-from bot.core.diagnosis.increase import read_totals
-from bot.core.diagnosis.remaining_impact import (
-    causes_of,
-    find_missing_evidence,
-    find_remaining_impact,
-    find_remaining_measure,
-    units_of,
-)
-from bot.core.errors import NetdiagError
-from bot.core.hosts.host import HostFailure
+from bot.core.change.wording import UNFINISHED, WATCH, join_sentences
 from bot.core.people import actor_of_key
-from bot.core.playbook.playbook import Playbook
-from bot.core.report.report import Finding
-from bot.core.timestamps import parse_timestamp
 from bot.core.visit.snapshot import Snapshot
-from bot.core.visit.totals import FixedFinding, fix_totals_key
+from bot.engine.change.assessment import Assessment, list_applied_steps
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.path_fixes import read_question, read_run_data, verify_by_path
 from bot.engine.change.propose import ProposalRequest, offer_of_follow_up, propose_change
-from bot.engine.compute import compute, is_large_visit
+from bot.engine.change.symptom import SymptomState
 from bot.engine.ports import value_kinds
 
-MAX_VISITS = 2
-"""Visits before a symptom counts as persistent or unknown: a queue needs time to drain, and a host to respond."""
-
-EVIDENCE_RETENTION = timedelta(days=30)
-"""The minimum retention of the data needed for verification (`bot.engine.ports.value_kinds`)."""
+CHECK_LEASE_SECONDS = 120.0
+"""Seconds after which another process checks an effect that still has no result, in addition to `ready_timeout`."""
 
 
 async def verify_effect(context: ChangeContext, record: ChangeRecord, *, abort_reason: str = "") -> ChangeRecord:
@@ -62,32 +37,22 @@ async def verify_effect(context: ChangeContext, record: ChangeRecord, *, abort_r
         await context.store.transact(
             change.reverts, lambda current: mark_reverted(current, rollback_id, context.clock.now(), explanation=reason)
         )
-    if (change.later and not abort_reason) or not await _claim_effect_check(context, change.id):
+    if change.later and not abort_reason:
         return record
-    if change.reverts is not None:
-        rollback_note = f"change {change.reverts} was rolled back"
-        return await _store_effect(context, record, Effect.NOT_CHECKED, rollback_note, abort_reason=abort_reason)
-    if not change.playbook:
-        return await _store_effect(context, record, Effect.NOT_MEASURED, NOTHING_TO_MEASURE, abort_reason=abort_reason)
-    run_data = await read_run_data(context, record)
-    try:
-        if question := read_question(change, run_data):
-            effect, note, follow_up = await verify_by_path(context, record, question)
-            return await _store_effect(context, record, effect, note, follow_up, abort_reason=abort_reason)
-        symptom = await _observe_symptom(context, record, run_data.get("params", {}))
-    except NetdiagError as error:
-        symptom = SymptomState(Effect.UNKNOWN, f"not checked: {error}")
-    effect = symptom.effect
-    note = symptom.note
-    follow_up = None
-    if change.then is not None and symptom.remaining is not None and not abort_reason:
-        effect, note, follow_up = await _propose_next_step(context, record, change.then, symptom)
-    return await _store_effect(
-        context, record, effect, note, follow_up, measures=symptom.measures, abort_reason=abort_reason
-    )
+    assessment = Assessment(context, record, await list_applied_steps(context, change))
+    if not await _claim_effect_check(context, change.id, CHECK_LEASE_SECONDS + assessment.ready_timeout):
+        return record
+    symptom = await assessment.run()
+    if change.reverts is not None and symptom.effect is not Effect.DOWN:
+        symptom = SymptomState(Effect.NOT_CHECKED, f"change {change.reverts} was rolled back")
+    elif abort_reason and change.finding and symptom.effect is Effect.NOT_MEASURED:
+        symptom = replace(symptom, effect=Effect.UNKNOWN)  # nothing shows that the other steps were unnecessary
+    elif change.then is not None and not abort_reason:
+        symptom = await _propose_next_step(context, record, change.then, symptom)
+    return await _store_effect(context, record, symptom, abort_reason)
 
 
-async def _claim_effect_check(context: ChangeContext, change_id: str) -> bool:
+async def _claim_effect_check(context: ChangeContext, change_id: str, lease_seconds: float) -> bool:
     """Claim the verification. If the claiming process dies, another takes over after the lease."""
     for generation in range(3):
         key = f"{change_id}/{generation}"
@@ -97,109 +62,21 @@ async def _claim_effect_check(context: ChangeContext, change_id: str) -> bool:
         claim = await context.store.get_value(value_kinds.EFFECT, key) or {}
         # A claim can lie in the future if the clock was set back.
         claim_age = abs(now - float(claim.get("at", now)))
-        if claim_age < CHECK_LEASE_SECONDS:
+        if claim_age < lease_seconds:
             return False
     return False
 
 
-NOTHING_TO_MEASURE = "it was requested directly, so there is no symptom to measure"
-
-Measures = tuple[tuple[str, str], ...]
-"""Labelled before-and-after values (`bot.core.change.wording.describe_measures`)."""
-
-CHECK_LEASE_SECONDS = 120.0
-"""Seconds after which another process checks an effect that still has no result."""
-
-
-@dataclass(frozen=True, slots=True)
-class SymptomState:
-    """The state of the symptom after the change. `remaining` is the finding that remains, with its snapshot."""
-
-    effect: Effect
-    note: str
-    measures: Measures = ()
-    remaining: tuple[Finding, Snapshot] | None = None
-
-
-async def _observe_symptom(context: ChangeContext, record: ChangeRecord, params: Mapping[str, Any]) -> SymptomState:
-    change = record.change
-    playbook = context.playbooks.get(change.playbook)
-    if playbook is None:
-        return SymptomState(Effect.UNKNOWN, f"playbook {change.playbook} no longer exists")
-    if context.clock.now() - parse_timestamp(change.created) > EVIDENCE_RETENTION:
-        return SymptomState(
-            Effect.UNKNOWN, f"not checked within {EVIDENCE_RETENTION.days} days; run the playbook again"
-        )
-    stored_finding = await context.store.get_value(value_kinds.FINDING, change.id) or {}
-    state = SymptomState(Effect.UNKNOWN, "the host was not read again")
-    for visits_left in reversed(range(MAX_VISITS)):
-        visit = await context.observer.visit(context.host(change.host), (*playbook.probes, "identity"))
-        if isinstance(visit, HostFailure) and not visits_left:
-            return SymptomState(Effect.UNKNOWN, f"the host could not be read again: {visit.reason}")
-        if isinstance(visit, Snapshot):
-            state = await compute(
-                is_large_visit(visit), _evaluate_symptom, playbook, change, stored_finding, visit, params
-            )
-            await _save_totals(context, change, stored_finding.get("scope", {}), visit)
-            # A restart empties the queue, and it takes a moment to fill again.
-            if state.effect is Effect.RESOLVED and not causes_of(playbook, change.finding):
-                break
-        await asyncio.sleep(context.poll_interval if visits_left else 0)
-    return state
-
-
-async def _save_totals(context: ChangeContext, change: Change, scope: Mapping[str, Any], snapshot: Snapshot) -> None:
-    """Store the counters after a fix, so that later visits do not report the drops from before it."""
-    totals = read_totals(snapshot, fix_totals_key(change.fingerprint))
-    if totals and context.history:
-        totals_after_fix = totals.model_copy(update={"fixed": FixedFinding(id=change.finding, scope=scope)})
-        await context.history.put_totals(change.host, totals_after_fix.pack(), context.clock.now())
-
-
-def _evaluate_symptom(
-    playbook: Playbook, change: Change, stored_finding: Mapping[str, Any], snapshot: Snapshot, params: Mapping[str, Any]
-) -> SymptomState:
-    report = diagnose_snapshot([playbook], snapshot, params)
-    new_evidence = measure_evidence(playbook, change.finding, change.fingerprint, snapshot, params) or {}
-    measures = describe_measures(stored_finding.get("evidence", {}), new_evidence, units_of(playbook, change.finding))
-    comparison_text = join_measures(measures)
-    finding = next((item for item in report.findings if item.fingerprint == change.fingerprint), None)
-    if finding is not None:
-        return SymptomState(Effect.PERSISTS, comparison_text or finding.summary, measures, (finding, snapshot))
-    unknown_reason = next((check.reason for check in report.undecided if check.id == change.finding), None)
-    if unknown_reason is not None:
-        return SymptomState(Effect.UNKNOWN, f"not verified: {unknown_reason}")
-    impact = find_remaining_impact(
-        playbook, change.finding, stored_finding.get("scope", {}), new_evidence, report.findings
-    )
-    if impact:
-        remaining_measure = find_remaining_measure(playbook, change.finding, new_evidence)
-        is_shown = remaining_measure is not None and remaining_measure[0].label in dict(measures)
-        return SymptomState(
-            Effect.PERSISTS, comparison_text if is_shown else _join_sentences(impact, comparison_text), measures
-        )
-    causes = causes_of(playbook, change.finding)
-    unknown_reason = next((check.reason for check in report.undecided if check.id in causes), None)
-    if not unknown_reason:
-        unknown_reason = find_missing_evidence(
-            playbook, change.finding, stored_finding.get("evidence", {}), new_evidence
-        )
-    if unknown_reason:
-        return SymptomState(Effect.UNKNOWN, f"the finding is gone, but recovery is not verified: {unknown_reason}")
-    recovery_note = _join_sentences(stored_finding.get("relief", ""), comparison_text)
-    return SymptomState(Effect.RESOLVED, recovery_note or "the finding is gone", measures)
-
-
-def _join_sentences(*parts: str) -> str:
-    return " ".join(f"{part.rstrip('.')}." for part in parts if part)
-
-
 async def _propose_next_step(
     context: ChangeContext, record: ChangeRecord, follow_up: FollowUp, symptom: SymptomState
-) -> tuple[Effect, str, str | None]:
-    assert symptom.remaining is not None
-    finding, snapshot = symptom.remaining
+) -> SymptomState:
     change = record.change
+    finding, snapshot = symptom.remaining or (None, symptom.snapshot)
+    if follow_up.expected and symptom.effect is Effect.NOT_MEASURED:
+        # A step that is always needed does not wait for the next burst.
+        finding = await context.read_finding(change.id)
+    if finding is None or snapshot is None:
+        return symptom
     actor = actor_of_key(record.asker)
     host = context.host(change.host)
     offer = offer_of_follow_up(follow_up)
@@ -207,10 +84,10 @@ async def _propose_next_step(
         finding, offer, snapshot, host, actor, record.run, change.playbook_revision, previous_step=change
     )
     proposal = await propose_change(context, request)
-    reason = _join_sentences(follow_up.say or "the change was applied, but the finding remains", symptom.note)
+    reason = join_sentences(follow_up.say or "the change was applied, but the finding remains", symptom.note)
     if proposal.refused is not None:
-        return Effect.PERSISTS, f"{reason} The next step was refused: {proposal.refused}", None
-    return Effect.NEEDS_FOLLOW_UP, reason, proposal.change
+        return replace(symptom, note=f"{reason} The next step was refused: {proposal.refused}")
+    return replace(symptom, effect=Effect.NEEDS_FOLLOW_UP, note=reason, follow_up=proposal.change)
 
 
 async def _find_result_caveat(context: ChangeContext, change: Change) -> str:
@@ -225,25 +102,19 @@ async def _find_result_caveat(context: ChangeContext, change: Change) -> str:
 
 
 async def _store_effect(
-    context: ChangeContext,
-    record: ChangeRecord,
-    effect: Effect,
-    note: str,
-    follow_up: str | None = None,
-    *,
-    measures: Measures = (),
-    abort_reason: str = "",
+    context: ChangeContext, record: ChangeRecord, symptom: SymptomState, abort_reason: str
 ) -> ChangeRecord:
+    note, measures = symptom.note, symptom.measures
     if caveat := await _find_result_caveat(context, record.change):
-        note = _join_sentences(note, caveat)
+        note = join_sentences(note, caveat)
         measures = (*measures, (WATCH, caveat))
     if abort_reason:
-        note = _join_sentences(abort_reason, note)
+        note = join_sentences(abort_reason, note)
         measures = ((UNFINISHED, abort_reason), *measures)
     decision = await context.store.transact(
         record.change.id,
         lambda current: record_effect(
-            current, effect, note, context.clock.now(), follow_up=follow_up, measures=measures
+            current, symptom.effect, note, context.clock.now(), follow_up=symptom.follow_up, measures=measures
         ),
     )
     return decision.record if isinstance(decision, Transitioned) else record

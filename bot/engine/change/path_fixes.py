@@ -14,7 +14,7 @@ from bot.core.errors import RequestError
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.answer import PathHop, PathReport, PathStatus, describe_path_after_change, locate_cause
 from bot.core.path.host_faults import find_same_fault
-from bot.core.path.observed import find_proven_cause
+from bot.core.path.observed import CONNECTIONS_FAILING, find_proven_cause
 from bot.core.path.question import PathQuestion, Protocol, parse_question
 from bot.core.path.ranking import PLAYBOOK, get_traits
 from bot.core.people import Actor, actor_of_key
@@ -67,9 +67,18 @@ async def add_flow_proposals(
     return report.model_copy(update={"proposals": tuple(proposals)})
 
 
+def describe_question(question: PathQuestion) -> Mapping[str, str]:
+    return {"from": question.source, "to": question.storable_target, "protocol": question.protocol}
+
+
+def is_fix_for_connections(change: Change) -> bool:
+    """Whether it was proposed because clients cannot connect."""
+    return change.playbook == PLAYBOOK or change.finding == CONNECTIONS_FAILING
+
+
 async def _store_question(context: ChangeContext, key: str, question: PathQuestion, fixes: Sequence[Proposal]) -> None:
     if any(fix.refused is None for fix in fixes):
-        request = {"from": question.source, "to": question.storable_target, "protocol": question.protocol}
+        request = describe_question(question)
         with suppress(StoreUnavailable):  # the effect will be reported as unknown
             await context.store.put_value(value_kinds.RUN, key, {"path": {**request, "attempts": question.attempts}})
 

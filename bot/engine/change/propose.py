@@ -95,7 +95,8 @@ async def draft_change(context: ChangeContext, request: ProposalRequest) -> Chan
     is_gate_outdated = isinstance(draft, Proposal) and draft.commands and REINSTALL_ADVICE in (draft.refused or "")
     if is_gate_outdated and action and action.plan_for_older_gate:
         params = action.params.model_validate(dict(request.offer.params))
-        return await _draft_from_plan(context, request, action.plan_for_older_gate(params, request.snapshot))
+        older_plan = _add_ready_timeout(context, action.plan_for_older_gate(params, request.snapshot))
+        return await _draft_from_plan(context, request, older_plan)
     return draft
 
 
@@ -197,7 +198,13 @@ def plan_offer(context: ChangeContext, offer: Offer, snapshot: Snapshot) -> Plan
     except ValidationError as error:
         problem = error.errors()[0]
         return Refused(f"{offer.action}: {'.'.join(map(str, problem['loc']))}: {problem['msg']}")
-    return action.plan(params, snapshot)
+    return _add_ready_timeout(context, action.plan(params, snapshot))
+
+
+def _add_ready_timeout(context: ChangeContext, plan: Plan | Refused) -> Plan | Refused:
+    if isinstance(plan, Plan) and plan.workloads and not plan.ready_timeout:
+        return plan.model_copy(update={"ready_timeout": context.ready_timeout})
+    return plan
 
 
 def _build_draft(context: ChangeContext, request: ProposalRequest, plan: Plan, policy: Policy) -> Change:

@@ -1,4 +1,4 @@
-"""Rolls a change out to several hosts: one canary, then batches, stopping at the first failure.
+"""Rolls a change out to several hosts: one canary, then the others, stopping at the first failure.
 
 Each host has its own change. The approval is given to the first, whose hash covers the others. The others are stored as
 drafts and become changes only on their turn, when the first one's votes are rechecked. An early stop therefore leaves
@@ -14,6 +14,7 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Effect, required
 from bot.core.change.change import Change, OtherHost, Plan
 from bot.core.change.change_request import NotProposed
 from bot.core.change.policy import ApprovalRequirement, PolicyDenial
+from bot.core.change.sequence import is_disruptive
 from bot.core.change.wording import list_hosts, outline_change
 from bot.core.report.report import Finding, Proposal
 from bot.core.status.change import GOOD_EFFECTS, SETTLED_STATES, find_phase, has_succeeded, is_finished, is_past_expiry
@@ -29,13 +30,14 @@ from bot.engine.change.propose import (
     draft_change,
     submit_draft,
 )
+from bot.engine.change.readiness import explain_known_outage
 from bot.engine.ports import value_kinds
 from bot.engine.ports.stored_value import StoredValue
 from bot.engine.status import read_change_status
 
 MAX_HOSTS = 20
 BATCH_SIZE = 5
-"""Hosts that are changed concurrently once the canary has succeeded."""
+"""Hosts that are changed concurrently once the canary has succeeded, unless the change is disruptive."""
 
 
 class StoredRollout(StoredValue):
@@ -180,10 +182,25 @@ async def read_rollout(context: ChangeContext, first: ChangeRecord) -> Rollout:
     stored = await _read_stored(context, first)
     all_succeeded = all(map(has_succeeded, started_records))
     unstarted_indexes = await _list_remaining(context, first, started_records)
-    is_stopped = not stored.changes or bool(stored.ended)
+    is_stopped = not stored.changes or bool(stored.ended or first.stopped)
     can_continue = not is_past_expiry(first, context.clock.now()) and all_succeeded and not is_stopped
     is_over = not can_continue or not unstarted_indexes
-    return Rollout(started_records, () if is_over else unstarted_indexes[:BATCH_SIZE], is_over)
+    batch_size = 1 if is_disruptive(first.change) else BATCH_SIZE
+    return Rollout(started_records, () if is_over else unstarted_indexes[:batch_size], is_over)
+
+
+async def find_earlier_outage(context: ChangeContext, change: Change) -> str | None:
+    """Names a host of the same rollout whose service was ready, but has gone down since."""
+    canary = await context.store.get(change.follows) if change.follows and change.plan.workloads else None
+    if canary is None or not canary.change.others:
+        return None
+    for record in (await read_rollout(context, canary)).started:
+        host = context.inventory.hosts.get(record.change.host)
+        if host is None or record.state is not ChangeState.DONE:
+            continue
+        if outage := await explain_known_outage(context, host, record.change.plan.workloads):
+            return f"on {host.name}, {outage}"
+    return None
 
 
 async def _list_remaining(

@@ -3,19 +3,15 @@
 from collections.abc import Sequence
 from hashlib import sha256
 
-from pydantic import ValidationError
-
 from bot.core.change.approval import FINAL_STATES, ChangeRecord, ChangeState, Decision, record_effect
 from bot.core.change.change import Change
 from bot.core.change.sequence import list_irreversible_steps, list_steps
 from bot.core.change.wording import UNFINISHED, format_step_name
-from bot.core.report.report import Finding
 from bot.core.status.change import is_finished
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.covered import continue_each, start_covered_change
 from bot.engine.change.effect import verify_effect
 from bot.engine.change.revert import build_rollback, explain_unsafe_rollbacks
-from bot.engine.ports import value_kinds
 
 
 async def read_steps(context: ChangeContext, first: ChangeRecord) -> tuple[ChangeRecord, ...]:
@@ -62,7 +58,7 @@ async def _start_next_step(context: ChangeContext, first: ChangeRecord) -> str:
     last_step = steps[-1]
     if last_step.state is ChangeState.DONE and last_step.change.later:
         next_step = list_steps(first.change)[len(steps)]
-        if reason := await start_covered_change(context, first, next_step, await _read_finding(context, first)):
+        if reason := await start_covered_change(context, first, next_step, await context.read_finding(first.change.id)):
             return f"{format_step_name(next_step)} was not started: {reason}"
         context.wake.set()
         last_step = await context.store.get(next_step.id) or last_step  # it may already have expired
@@ -145,13 +141,6 @@ async def _record_overall_effect(
             await verify_effect(context, record)  # a process may have died between a rollback and recording it
             await context.store.transact(record.change.id, copy_effect)
     return None
-
-
-async def _read_finding(context: ChangeContext, record: ChangeRecord) -> Finding | None:
-    try:
-        return Finding.model_validate(await context.store.get_value(value_kinds.FINDING, record.change.id))
-    except ValidationError:
-        return None
 
 
 def _rollback_id(first: Change, number: int) -> str:

@@ -25,6 +25,7 @@ from bot.core.timestamps import format_timestamp
 from bot.core.visit.packed_snapshot import pack_snapshot
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.change.offers import list_planning_probes
+from bot.engine.change.recovery import close_after_diagnosis
 from bot.engine.change.service import ChangeService
 from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.expected_paths import ExpectedPaths
@@ -179,6 +180,7 @@ class Sweeper:
             log.warning("sweep.taken.over", sweep=sweep.name, due=format_timestamp(run.due))
             return run
         await record_run(self.store, plan.request, report)
+        await close_after_diagnosis(self.change_service, plan, report.hosts)
         async with self._post_lock:
             return await self._post_digest(sweep, evaluated_run, report)
 

@@ -15,6 +15,8 @@ from bot.probes._listings.namespaces import Listing, define_probe, split_namespa
 from bot.probes._listings.processes import PROCESS_FUNCTIONS, Process, split_processes
 from bot.probes._shared.text import decode_socket, parse_number, parse_numbers
 
+NO_PEER = "closed or not accepted"
+
 
 class SocketPeer(Facts):
     """The sockets of a process that have the same peer."""
@@ -149,7 +151,7 @@ def _parse_peer(count: int, words: Sequence[str], processes: Mapping[int, Proces
     match words:
         case ["unix", pid, name]:
             # A connection that is still in the accept queue has no peer either.
-            owner = "closed or not accepted" if pid == "closed" else processes.get(parse_number(pid), "unknown process")
+            owner = NO_PEER if pid == "closed" else processes.get(parse_number(pid), "unknown process")
             service = "" if name == "*" else sanitize_text(name, 110)
             return SocketPeer(count=count, protocol="unix", peer=str(owner), service=service)
         case [protocol, ends] if ends.startswith(("<", ">")):

@@ -427,6 +427,60 @@ cards:
     note: |
       node-3: the problem is back. The fix did not hold. Diagnose it again.
       @U0ALICE @U0BOB *node-3: the problem is back.* The fix did not hold. Diagnose it again.
+  waiting for the service:
+    record: {<<: *done, progress: "shop.service is not listening on :80; waiting until 2030-05-13T09:04:00Z"}
+    says: |
+      node-3: applied, waiting for the service.
+      # node-3: applied, waiting for the service
+      *Change: *`net.core.somaxconn` 128 → 4096.
+      *Not ready yet: *`shop.service` is not listening on :80; waiting until 09:04, on a day.
+      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)]
+      (Requested by dave · approved by bob)
+  the service is down:
+    record: {<<: *done, effect: down, effect_note: "shop.service is not listening on :80"}
+    says: |
+      node-3: the service is down after the change. Diagnose it again.
+      # node-3: the service is down after the change
+      *Now: *`shop.service` is not listening on :80.
+      *Change: *`net.core.somaxconn` 128 → 4096.
+      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)]
+      [Run again]
+      (Requested by dave · approved by bob)
+    note: |
+      node-3: the service is down after the change. Diagnose it again.
+      @U0ALICE @U0BOB *node-3: the service is down after the change.* Diagnose it again.
+      *Now: *`shop.service` is not listening on :80.
+      *Change: *`net.core.somaxconn` 128 → 4096.
+  no client was seen:
+    record: {<<: *done, effect: not-measured, effect_note: "Recovery is unconfirmed: no client was seen."}
+    says: |
+      node-3: change applied. It was read back from the host.
+      # node-3: change applied
+      *Change: *`net.core.somaxconn` 128 → 4096.
+      Lets 4,096 connections wait instead of 128.
+      *Verification: *Recovery is unconfirmed: no client was seen.
+      *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
+      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)]
+      (Requested by dave · approved by bob)
+    note: |
+      node-3: change applied. It was read back from the host.
+      @U0ALICE *node-3: change applied.* It was read back from the host.
+      *Change: *`net.core.somaxconn` 128 → 4096.
+      Lets 4,096 connections wait instead of 128.
+      *Verification: *Recovery is unconfirmed: no client was seen.
+      *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
+  no longer needed:
+    record: {<<: *done, state: stale, intent_at: null, unneeded: true, reason: "a new diagnosis no longer finds the problem (process-stalled)"}
+    says: |
+      node-3: not run, no longer needed. Nothing was changed.
+      # node-3: not run, no longer needed
+      *Change: *`net.core.somaxconn` 128 → 4096.
+      *Why: *a new diagnosis no longer finds the problem (process-stalled).
+      [Details] [Request anyway…]
+      (Requested by dave · approved by bob)
+    note: |
+      node-3: not run, no longer needed. Nothing was changed.
+      @U0ALICE @U0BOB *node-3: not run, no longer needed.* Nothing was changed.
   needs the next step:
     record: {<<: *done, effect: needs-follow-up, effect_note: "shop keeps 128 until it is reloaded. Dropped: still about 240 connections a second.", follow_up: c0ffee02}
     around: {next_step: reload}
@@ -582,7 +636,7 @@ cards:
       @U0ALICE @U0BOB *node-3: the rollback is incomplete.* Check the host.
       *Not finished: *the step “reload shop” was not done: the host had changed.
   applied without a finding:
-    record: {state: done, effect: not-measured, effect_note: nothing was measured}
+    record: {state: done, effect: not-measured, effect_note: "it was requested directly, so there is no symptom to measure"}
     says: |
       node-3: change applied. It was read back from the host.
       # node-3: change applied
@@ -647,7 +701,7 @@ cards:
       node-3: not run, the host has changed. Diagnose it again.
       # node-3: not run, the host has changed
       *Why: *the host had changed, so nothing was written: `net.core.somaxconn` is '256'.
-      [Details]
+      [Details] [Request anyway…]
       [Run again]
       (Requested by dave · approved by bob)
     note: |

@@ -109,6 +109,8 @@ APPLY_TRANSITION: dict[ChangeTransition, Callable[[ChangeRecord], Decision]] = {
     ChangeTransition.RECORD_EFFECT: lambda record: approval.record_effect(
         record, Effect.RESOLVED, "no new overflows", LATER
     ),
+    ChangeTransition.CANCEL: lambda record: approval.cancel_fix(record, "it has recovered", LATER, is_unneeded=True),
+    ChangeTransition.AWAIT_READINESS: lambda record: approval.record_progress(record, "not listening", LATER),
     ChangeTransition.RECHECK: lambda record: approval.record_recheck(
         APPLY_TRANSITION[ChangeTransition.RECORD_EFFECT](record).record, Effect.RESOLVED, "", LATER
     ),
@@ -169,7 +171,7 @@ def test_every_state_has_a_reply_for_late_requests() -> None:
         (ChangeState.INTENT, "already being applied (approved by alice)"),
         (ChangeState.DONE, "already applied (approved by alice)"),
         (ChangeState.FAILED, "already failed (so it came)"),
-        (ChangeState.STALE, "not applied, because the host had changed"),
+        (ChangeState.STALE, "not applied (so it came)"),
         (ChangeState.REVERTED, "already rolled back"),
     ],
 )
@@ -770,7 +772,7 @@ def test_a_claim_is_not_taken_from_an_owner_whose_lease_holds() -> None:
 
 def test_a_lease_covers_the_limit_of_every_step_and_ends_on_time() -> None:
     slow = make_plan().model_copy(update={"steps": make_plan().steps * 2, "takes": 7, "step_limit": 100})
-    record = make_claimed(make_approved(make_pending_record(build_change(plan=slow))))
+    record = make_claimed(make_approved(make_pending_record(build_change(plan=slow, reason="INC-1"))))
     end = START + timedelta(seconds=approval.CLAIM_LEASE_SECONDS + 7 + 2 * 100)
     assert record.lease == format_timestamp(end)
     assert not approval.has_claim_ended(record, end - timedelta(seconds=1))

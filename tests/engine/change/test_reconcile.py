@@ -155,7 +155,7 @@ async def test_effect_unchecked_for_a_month_becomes_unknown(world: ChangeHarness
     await advance_past_deadlines(world, seconds=timedelta(days=31).total_seconds())
     record = await world.record(change)
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.UNKNOWN)
-    assert record.effect_note == "not checked within 30 days; run the playbook again"
+    assert record.effect_note == "not checked: it is more than 30 days old; run the playbook again"
 
 
 async def test_an_outcome_that_cannot_be_stored_waits_and_is_stored_later(world: ChangeHarness) -> None:

@@ -170,7 +170,10 @@ async def test_the_symptom_persists_if_no_next_step_is_proposed(
     bot = make_bot()
     bot.observer, bot.playbooks = world, {"values": world.playbook}
     change = build_change(
-        playbook="values", fingerprint=world.finding.fingerprint, then=FollowUp(action="retired", params={})
+        playbook="values",
+        finding="value-wrong",
+        fingerprint=world.finding.fingerprint,
+        then=FollowUp(action="retired", params={}),
     )
     result = await verify_effect(bot, seed(bot, change, state=ChangeState.DONE), abort_reason=ended)
     assert (result.effect, result.follow_up, "retired" in result.effect_note) == (Effect.PERSISTS, None, attempted)

@@ -62,7 +62,7 @@ async def test_a_change_waits_while_its_safety_cannot_be_read(world: ChangeHarne
     if is_reachable:
         set_action(world, Refused("the probe timed out", unread=True))
     else:
-        world.visit_result = lambda: CONNECTION_FAILURE
+        world.visit_result = iter([world.snapshot(), CONNECTION_FAILURE]).__next__
     result = await world.bot().apply_one(change)
     assert isinstance(result, Postponed)
     assert (result.record.state, world.host.write_count) == (ChangeState.APPROVED, 0)

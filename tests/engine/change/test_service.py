@@ -191,8 +191,7 @@ async def test_effect_is_persists_if_the_fault_remains_without_a_follow_up(world
 async def test_effect_is_unknown_if_it_cannot_be_measured(world: ChangeHarness) -> None:
     bot = world.bot()
     first = await world.propose_and_approve(bot)
-    second = ""
-    world.visit_result = world.unreadable_snapshot
+    world.visit_result = lambda: world.unreadable_snapshot() if world.host.current_value == "new" else world.snapshot()
     result = await bot.apply_one(first)
     assert not isinstance(result, Postponed)
     assert (result.state, result.effect) == (ChangeState.DONE, Effect.UNKNOWN)
@@ -200,7 +199,7 @@ async def test_effect_is_unknown_if_it_cannot_be_measured(world: ChangeHarness) 
     world.host.value.write_text("old\n")
     world.visit_result = world.snapshot
     second = await world.propose_and_approve(bot)
-    world.visit_result = lambda: CONNECTION_FAILURE
+    world.visit_result = lambda: CONNECTION_FAILURE if world.host.current_value == "new" else world.snapshot()
     result = await bot.apply_one(second)
     assert not isinstance(result, Postponed)
     assert (result.effect, result.effect_note) == (

@@ -17,7 +17,8 @@ from bot.adapters.slack.inbound.modals import ERROR_MAX, FormHandlers, read_resp
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
 from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.typed_text import unquote_reason
-from bot.adapters.slack.views.answers import OPEN_CHANGE_FORM, short_answer
+from bot.adapters.slack.views.answers import short_answer
+from bot.adapters.slack.views.change_card import OPEN_CHANGE_FORM
 from bot.adapters.slack.views.forms import change_request as form
 from bot.adapters.slack.views.forms.fields import read_field, read_state
 from bot.adapters.slack.views.forms.run import CHANNEL, RunFormOrigin, read_form_origin

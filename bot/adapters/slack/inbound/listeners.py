@@ -35,7 +35,7 @@ from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
 from bot.adapters.slack.views import answers, halt
 from bot.adapters.slack.views.approver_notice import NOTICE_ACTIONS
 from bot.adapters.slack.views.blocks import Message
-from bot.adapters.slack.views.change_card import DENY, RUN_AGAIN
+from bot.adapters.slack.views.change_card import DENY, OPEN_CHANGE_FORM, RUN_AGAIN
 from bot.adapters.slack.views.change_lists import ROLL_BACK
 from bot.adapters.slack.views.evidence import CHECK_PATH
 from bot.adapters.slack.views.path import CAPTURE, TRY_AGAIN
@@ -281,7 +281,7 @@ class SlackListeners:
             target_suffix = f" on {command.target}" if command.target else ""
             spec = find_spec(command)
             action = None if spec.arguments.action else self.catalog.actions.get("".join(command.playbooks))
-            return [f"{action.title if action else spec.label}{target_suffix}…", command_text, answers.OPEN_CHANGE_FORM]
+            return [f"{action.title if action else spec.label}{target_suffix}…", command_text, OPEN_CHANGE_FORM]
         if command.word is CommandWord.FORM:
             return ["Diagnose hosts…", command_text, answers.OPEN_FORM]
         if command.word is CommandWord.SHOW:

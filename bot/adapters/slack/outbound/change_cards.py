@@ -304,7 +304,7 @@ class ChangeCards:
     async def _notify_others(self, record: ChangeRecord, receipt: CardReceipt, card_context: CardContext) -> None:
         await self._post_final_state(record, receipt, card_context)
         await self.verdicts.follow(record)
-        if record.effect in (Effect.RESOLVED, Effect.RECURRED):
+        if record.effect in (Effect.RESOLVED, Effect.RECURRED, Effect.DOWN):
             await self._refresh_earlier_steps(record)
 
     async def _refresh_earlier_steps(self, record: ChangeRecord) -> None:
@@ -355,7 +355,7 @@ class ChangeCards:
                 await self._posts.put(thread.channel, note_key, message, thread=thread.ts, broadcast=broadcast)
             await self.store.put_if_absent(value_kinds.SLACK_NOTE, key, {})
         earlier_outcomes = (f"{ChangeState.UNKNOWN}:{Effect.NOT_CHECKED}", f"{ChangeState.DONE}:{record.effect}")
-        if record.effect is Effect.RECURRED:
+        if record.effect in (Effect.RECURRED, Effect.DOWN):
             await self._retract_success(record)
         if record.intent_at:
             for outcome_key in {key, *(f"{record.change.id}:{state}" for state in earlier_outcomes)}:

@@ -47,8 +47,6 @@ from bot.core.text import format_count, format_first_names
 
 OPEN_FORM = "form.open"
 """Action id of the button that opens the run form. A mention cannot open a form, so it is answered with this button."""
-OPEN_CHANGE_FORM = "wish.open"
-"""Opens the form for a change, prefilled from the command in the button's value."""
 CANCEL_RUN = "run.cancel"
 BUTTON_VALUE_MAX = 2_000
 MAX_ROWS = 25

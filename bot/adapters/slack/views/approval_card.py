@@ -28,7 +28,7 @@ from bot.adapters.slack.views.change_summary import labeled_host_lines
 from bot.core.change.approval import ChangeRecord, explain_lost_approval
 from bot.core.change.approvers import Approver
 from bot.core.change.change import Change
-from bot.core.change.sequence import list_irreversible_steps, overall_risk
+from bot.core.change.sequence import is_disruptive, list_irreversible_steps, overall_risk
 from bot.core.change.wording import (
     describe_change_hosts,
     describe_other_hosts,
@@ -133,7 +133,7 @@ def _list_paragraphs(record: ChangeRecord) -> Iterator[tuple[str, Sequence[tuple
     yield f"{overall_risk(change).capitalize()} risk", group_by_hosts(change, lambda outline: outline.impact)
     yield "Rollback", group_by_hosts(change, lambda outline: _describe_rollback(change, outline.rollback))
     yield "Note", [("", describe_until_restart(change))]
-    if describe_change_hosts(change) != ", ".join(list_hosts(change)):
+    if is_disruptive(change) or describe_change_hosts(change) != ", ".join(list_hosts(change)):
         yield "Hosts", [("", describe_other_hosts(change))]
     yield "Skipped", [("", describe_skipped_hosts(change))]
     yield "Needs approval again", [("", explain_lost_approval(record))]

@@ -24,7 +24,9 @@ from bot.adapters.slack.views.blocks import (
 )
 from bot.adapters.slack.views.card_context import CardContext
 from bot.core.change.approval import ChangeRecord, ChangeState
+from bot.core.change.sequence import list_steps, list_workloads
 from bot.core.change.wording import (
+    NOTHING_TO_MEASURE,
     UNFINISHED,
     describe_benefit,
     describe_change_hosts,
@@ -38,7 +40,7 @@ from bot.core.change.wording import (
     label_steps,
 )
 from bot.core.durations import format_exact_duration
-from bot.core.status.change import GOOD_EFFECTS, Phase
+from bot.core.status.change import GOOD_EFFECTS, Phase, describe_wait
 from bot.core.text import format_count
 from bot.core.timestamps import parse_timestamp
 
@@ -69,12 +71,15 @@ class Wording:
     """Whether the card is reduced to two lines because nothing ran."""
     brief_reply: bool = False
     """Whether the thread reply leaves the lines to the card."""
+    offers_request: bool = False
+    """Whether a proposed fix can be requested directly instead."""
 
 
 _WHY_LINE = ("Why", "{reason}.")
 _HOSTS_LINE = ("{count}", "{hosts}.")
 _UNFINISHED_LINE = (UNFINISHED, "{unfinished}.")
 _RESTART_LINE = ("Note", "{until_restart}.")
+_WAIT_LINE = ("Not ready yet", "{wait}.")
 _REQUESTER = (NotificationAudience.REQUESTER,)
 _REQUESTER_AND_VOTERS = (NotificationAudience.REQUESTER, NotificationAudience.VOTERS)
 
@@ -94,14 +99,18 @@ WORDINGS: Mapping[str, Wording] = {
     "running": Wording(("{host}: applying the change",), (("Change", "{title}."),)),
     "under-way": Wording(
         (
+            "{waiting_host}: applied, waiting for the service",
             "{host}: {this_step} done, {next_step} needs your attention",
             "{host}: {this_step} done, the next one is running",
             "{host}: rolling back",
         ),
-        (("Change", "{title}."), ("Next", "{next_title}. See its card below.")),
+        (("Change", "{title}."), _WAIT_LINE, ("Next", "{next_title}. See its card below.")),
     ),
-    "done": Wording(("{host}: applied, checking the effect",), (("Change", "{result}."),)),
-    "rolling-out": Wording(("{all_hosts}: in progress",), (("Change", "{title}."), _HOSTS_LINE)),
+    "done": Wording(
+        ("{waiting_host}: applied, waiting for the service", "{host}: applied, checking the effect"),
+        (("Change", "{result}."), _WAIT_LINE),
+    ),
+    "rolling-out": Wording(("{all_hosts}: in progress",), (("Change", "{title}."), _WAIT_LINE, _HOSTS_LINE)),
     "incomplete": Wording(
         ("{all_hosts}: incomplete",),
         (("Change", "{title}."), _HOSTS_LINE, _RESTART_LINE, ("Not persistent", "{keep}.")),
@@ -151,6 +160,13 @@ WORDINGS: Mapping[str, Wording] = {
         offers_rerun=True,
         brief_reply=True,
     ),
+    "down": Wording(
+        ("{host}: the service is down after the change",),
+        (("Now", "{note}."), ("Change", "{result}."), _HOSTS_LINE),
+        "",
+        _REQUESTER_AND_VOTERS,
+        offers_rerun=True,
+    ),
     "unfinished": Wording(
         ("{host}: the change is only partly applied",),
         (("", "{outcome}."), _HOSTS_LINE),
@@ -171,7 +187,7 @@ WORDINGS: Mapping[str, Wording] = {
             ("Change", "{result}."),
             ("", "{does}."),
             _RESTART_LINE,
-            ("Verification", "{proof}. Its effect was not measured."),
+            ("Verification", "{proof}."),
             _UNFINISHED_LINE,
             ("Not persistent", "{keep}."),
             _HOSTS_LINE,
@@ -206,7 +222,20 @@ WORDINGS: Mapping[str, Wording] = {
         ("{host}: the change failed",), (_WHY_LINE, _HOSTS_LINE), "", _REQUESTER_AND_VOTERS, offers_rerun=True
     ),
     "stale": Wording(
-        ("{host}: not run, the host has changed",), (_WHY_LINE, _HOSTS_LINE), "", _REQUESTER, offers_rerun=True
+        ("{host}: not run, the host has changed",),
+        (_WHY_LINE, _HOSTS_LINE),
+        "",
+        _REQUESTER,
+        offers_rerun=True,
+        offers_request=True,
+    ),
+    "unneeded": Wording(
+        ("{host}: not run, no longer needed",),
+        (("Change", "{title}."), _WHY_LINE),
+        "Nothing was changed.",
+        _REQUESTER_AND_VOTERS,
+        brief_reply=True,
+        offers_request=True,
     ),
     "unknown": Wording(
         ("{host}: unknown whether the change ran",),
@@ -367,16 +396,19 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
     kill_switch = context.switch
     lifetime = parse_timestamp(change.expires) - parse_timestamp(change.created)
     rechecked = clock_time(record.rechecked_at, context.now) if record.rechecked_at else ""
+    wait = describe_wait(record, context.related)
     values: dict[str, Any] = {
         "host": change.host.strip() or "the host",
         "title": label_steps(change),
         "result": describe_result(change),
         "unnamed_result": "" if context.named_in_parent else describe_result(change),
-        "does": describe_benefit(change),
+        "does": "" if list_workloads(list_steps(change)) else describe_benefit(change),
         "because": "" if change.reverts else change.because or change.reason,
         "until_restart": describe_until_restart(change),
         "keep": describe_persistence(change),
-        "proof": "the script succeeded" if change.plan.runs else "read back from the host",
+        "proof": _describe_proof(record),
+        "wait": wait,
+        "waiting_host": change.host if wait else "",
         "all_hosts": describe_change_hosts(change).strip() or "the host",
         "count": status.progress_text,
         "hosts": status.describe_hosts(),
@@ -412,6 +444,13 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
         "settle": text_run(f"netdiag changes settle {change.id} --as done|failed|reverted --reason ...", code=True),
     }
     return {name: value.rstrip(" .") if isinstance(value, str) else value for name, value in values.items()}
+
+
+def _describe_proof(record: ChangeRecord) -> str:
+    change = record.change
+    if (change.finding or change.plan.workloads) and NOTHING_TO_MEASURE not in record.effect_note:
+        return record.effect_note
+    return f"{'the script succeeded' if change.plan.runs else 'read back from the host'}. Its effect was not measured"
 
 
 def _spell_duration(seconds: int) -> str:

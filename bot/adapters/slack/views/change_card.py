@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.views.approval_card import list_vote_reasons, mention_requester, write_approval_text
 from bot.adapters.slack.views.blocks import (
     CONFIRMATION_MAX,
@@ -41,6 +42,7 @@ from bot.core.change.wording import (
     describe_undo,
     group_by_hosts,
     label_steps,
+    list_request_params,
 )
 from bot.core.status.change import NOT_STARTED, ChangeStatus, Phase, find_phase
 from bot.core.text import format_count, sanitize_text
@@ -53,6 +55,8 @@ APPROVE_WITH_REASON = "change.approve-with-reason"
 DETAILS = "change.details"
 RUN_AGAIN = "run.again"
 """Runs the command in the button's value, as if it were typed after `/netdiag`."""
+OPEN_CHANGE_FORM = "wish.open"
+"""Opens the form for a change, prefilled from the command in the button's value."""
 MIN_RISK_LENGTH = len("Medium risk…")
 """A confirmation may cut the impact short, which the card shows in full, but never the risk level."""
 
@@ -133,6 +137,8 @@ def _build_progress_card(record: ChangeRecord, token: str, context: CardContext)
         buttons.append(_build_menu(DENY, token))
     elif hosts := list_revertible_hosts(context.status(record), context.now):
         buttons.append(_undo_button(record.change, hosts, token))
+    elif wording.offers_request and record.change.is_proposed_fix and not record.intent_at:
+        buttons.append(_request_button(record.change))
     row = actions_block(*buttons)
     body = [rich_text_block(*lines)] if lines else []
     return Message(text, (header_block(phase_text.head), *body, row, *rerun_blocks, *footer))
@@ -213,6 +219,11 @@ def _approve_button(record: ChangeRecord, token: str) -> Element:
 
 def _details_button(record: ChangeRecord, token: str) -> Element:
     return build_button(DETAILS, "Details", token, f"Details of this change on {record.change.host}")
+
+
+def _request_button(change: Change) -> Element:
+    command = Command(CommandWord.PROPOSE, change.host, (change.action,), list_request_params(change))
+    return build_button(OPEN_CHANGE_FORM, "Request anyway…", command.to_text("").strip())
 
 
 _MENU_TEXTS = {APPROVE_WITH_REASON: "Approve with a reason…", DENY: "Deny…"}

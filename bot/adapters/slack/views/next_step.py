@@ -96,7 +96,7 @@ class NextStep:
 
 @dataclass(frozen=True, slots=True)
 class _StageText:
-    """A line with `{fix}`, `{reason}`, `{host}` and `{voters}` to fill in."""
+    """A line with `{fix}`, `{reason}`, `{note}`, `{host}` and `{voters}` to fill in."""
 
     lead: str
     text: str
@@ -106,6 +106,9 @@ class _StageText:
 
 
 _STAGE_TEXTS: Mapping[FixStage, _StageText] = {
+    FixStage.DOWN: _StageText(
+        "Not fixed. ", "After the change, {note}.", "The service is down.", heading="the service is down after its fix"
+    ),
     FixStage.OUTCOME_UNKNOWN: _StageText(
         "Outcome unknown. ", "netdiag keeps checking {host} to see if it ran: {fix}.", "The fix's outcome is unknown."
     ),
@@ -120,12 +123,21 @@ _STAGE_TEXTS: Mapping[FixStage, _StageText] = {
     FixStage.EFFECT_UNKNOWN: _StageText(
         "The fix is applied. ", "Its effect is unknown: diagnose again.", "The fix's effect is unknown."
     ),
+    FixStage.UNCONFIRMED: _StageText(
+        "", "Applied: {fix}. {note}.", "Recovery is unconfirmed.", heading="the fix is applied, but unconfirmed"
+    ),
     FixStage.RUNNING: _StageText("Approved by {voters}. ", "Applying: {fix}.", "The fix is being applied."),
     FixStage.VERIFYING: _StageText("The fix is applied. ", "Verifying…", "The fix is applied."),
     FixStage.STALE: _StageText(
         "Nothing was changed. ",
         "{host} has changed since the fix was planned: diagnose again.",
         "Nothing was changed. Diagnose again.",
+    ),
+    FixStage.UNNEEDED: _StageText(
+        "Nothing was changed. ",
+        "The fix was no longer needed.",
+        "Nothing was changed.",
+        heading="the problem is no longer found",
     ),
     FixStage.DENIED: _StageText("Not fixed. ", "The fix was {reason}.", "The fix was denied.", manual=True),
     FixStage.EXPIRED: _StageText(
@@ -154,6 +166,9 @@ def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep
     offered_steps = [follow_fix(fix.change, since.records, since.now) for fix in cause.fixes]
     steps = [step for status in statuses for step in status.fixes]
     steps += [step for step in offered_steps if step and _key_of(step.record) not in cause.places]
+    # The findings about a service vanish with it, so a later diagnosis without them does not show a recovery.
+    if outage := next((step for step in offered_steps if step and step.stage is FixStage.DOWN), None):
+        return _describe_stage(outage, None, unchecked=False)
     if resolved_count + expected_count == len(statuses):
         return _MARKED_EXPECTED_STEP if expected_count else _describe_resolution(steps)
     unresolved_steps = [step for step in steps if step.stage is not FixStage.FIXED]
@@ -274,7 +289,11 @@ def _describe_stage(step: FixProgress, rollback: ChangeRecord | None, *, uncheck
             return NextStep(f"Rolled back{attribution}. ", text, "Diagnose again.", heading="the fix was rolled back")
         return NextStep(f"The fix was rolled back{attribution}. ", "", "The fix was rolled back.", manual=True)
     text = stage_text.text.format(
-        fix=label_steps(record.change), reason=reason, host=record.change.host, voters=record.voters or "the policy"
+        fix=label_steps(record.change),
+        reason=reason,
+        note=record.effect_note.rstrip("."),
+        host=record.change.host,
+        voters=record.voters or "the policy",
     )
     lead = stage_text.lead.format(voters=record.voters or "the policy")
     return NextStep(

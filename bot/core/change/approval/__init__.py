@@ -17,6 +17,8 @@ from bot.core.change.approval.admission import (
 )
 from bot.core.change.approval.execution import (
     CLAIM_LEASE_SECONDS,
+    cancel_fix,
+    choose_lease,
     claim_change,
     end_expired_claim,
     explain_stability_wait,
@@ -24,6 +26,7 @@ from bot.core.change.approval.execution import (
     mark_reverted,
     record_effect,
     record_intent,
+    record_progress,
     record_recheck,
     record_still_unknown,
     refuse_busy_host,

@@ -25,7 +25,7 @@ from bot.core.change.approval.votes import (
     describe_void_approval,
     find_counted_voter,
 )
-from bot.core.change.change import Plan
+from bot.core.change.change import Change, Plan
 from bot.core.change.host_program import DEFAULT_LAYOUT, max_duration
 from bot.core.change.policy import ApprovalRequirement, PolicyDenial, find_requirement
 from bot.core.people import AccountStatus
@@ -33,6 +33,9 @@ from bot.core.timestamps import format_timestamp, parse_timestamp
 
 REPLAN_SECONDS = 90
 """The time limit for reading a host and planning again (`Plan.replan`). The claim is extended by this much."""
+
+REDIAGNOSIS_SECONDS = 150
+"""The time limit for repeating the diagnosis of a proposed fix. It extends the claim, until the intent."""
 
 CLAIM_LEASE_SECONDS = 75
 """Seconds that a claim lasts, in addition to the time that the plan needs (`takes`, `step_limit`).
@@ -61,6 +64,11 @@ def explain_stability_wait(record: ChangeRecord, remaining: float) -> str:
 def lease_time(plan: Plan, lease: int = CLAIM_LEASE_SECONDS) -> timedelta:
     replan_seconds = REPLAN_SECONDS if plan.replan else 0
     return timedelta(seconds=lease + replan_seconds + plan.takes + plan.step_limit * len(plan.steps))
+
+
+def choose_lease(change: Change) -> int:
+    """The `lease` for `claim_change`."""
+    return CLAIM_LEASE_SECONDS + (REDIAGNOSIS_SECONDS if change.is_proposed_fix else 0)
 
 
 def claim_change(
@@ -150,12 +158,22 @@ def release_claim(record: ChangeRecord, now: datetime, *, fence: int, reason: st
     return transition.move_to(ChangeState.APPROVED, {"fence": fence}, reason=reason, owner=None, lease=None)
 
 
+def cancel_fix(record: ChangeRecord, reason: str, now: datetime, *, is_unneeded: bool) -> Decision:
+    """End a fix before it is sent, because a new diagnosis does not call for it. `is_unneeded`: its problem is gone."""
+    transition = TransitionRequest(record, ChangeTransition.CANCEL, "system:diagnosis", now)
+    if problem := transition.invalid_transition_reason:
+        return transition.refuse(problem)
+    fields = {"unneeded": is_unneeded, "lease": None, "settled_at": format_timestamp(now)}
+    return transition.move_to(ChangeState.STALE, {"unneeded": is_unneeded, "readback": []}, reason=reason, **fields)
+
+
 def has_claim_ended(record: ChangeRecord, now: datetime) -> bool:
     """Whether the lease has expired. An impossibly distant expiry means the clock was set back, and also counts."""
     if record.lease is None:
         return True
     lease_remaining = parse_timestamp(record.lease) - now
-    return lease_remaining <= timedelta() or lease_remaining > lease_time(record.change.plan) + CLOCK_TOLERANCE
+    longest_lease = lease_time(record.change.plan, choose_lease(record.change))
+    return lease_remaining <= timedelta() or lease_remaining > longest_lease + CLOCK_TOLERANCE
 
 
 def end_expired_claim(record: ChangeRecord, now: datetime) -> Decision:
@@ -216,6 +234,7 @@ def record_intent(
         votes=votes_or_decision,
         deadline=deadline_text,
         intent_at=intent_at,
+        lease=min(record.lease or "", format_timestamp(conditions.now + lease_time(plan))),
     )
 
 
@@ -326,6 +345,14 @@ def _latest_finish_time(record: ChangeRecord) -> datetime:
     return parse_timestamp(record.deadline or change.created) + max_runtime
 
 
+def record_progress(record: ChangeRecord, progress: str, now: datetime) -> Decision:
+    """Record what the verification of an applied change is waiting for."""
+    transition = TransitionRequest(record, ChangeTransition.AWAIT_READINESS, f"system:{record.owner}", now)
+    if problem := transition.invalid_transition_reason or record.effect_note:
+        return transition.refuse(problem)
+    return transition.move_to(ChangeState.DONE, {"note": progress}, reason=record.reason, progress=progress)
+
+
 def record_effect(
     record: ChangeRecord,
     effect: Effect,
@@ -340,17 +367,19 @@ def record_effect(
         return transition.refuse(state_problem)
     data = {"effect": effect.value, "note": note, "follow_up": follow_up}
     fields = {"effect": effect, "effect_note": note, "measures": measures, "follow_up": follow_up or record.follow_up}
-    fields["measured_at"] = format_timestamp(now)
+    fields |= {"measured_at": format_timestamp(now), "progress": ""}
     return transition.move_to(ChangeState.DONE, data, reason=record.reason, **fields)
 
 
 def record_recheck(record: ChangeRecord, effect: Effect, note: str, now: datetime) -> Decision:
-    """Record the one recheck of a fix. Only a recurrence replaces its effect: an inconclusive one disproves nothing."""
+    """Record the one recheck of a change. Another result replaces its effect, unless it is inconclusive."""
     transition = TransitionRequest(record, ChangeTransition.RECHECK, f"system:{record.owner}", now)
     if not awaits_recheck(record):
         return transition.refuse("it needs no recheck")
     rechecked_at = format_timestamp(now)
-    if effect is Effect.RECURRED:
+    if record.effect is Effect.RESOLVED:
+        effect = {Effect.PERSISTS: Effect.RECURRED, Effect.NOT_MEASURED: Effect.UNKNOWN}.get(effect, effect)
+    if effect not in (record.effect, Effect.UNKNOWN):
         return record_effect(record.model_copy(update={"rechecked_at": rechecked_at}), effect, note, now)
     return transition.move_to(
         ChangeState.DONE,

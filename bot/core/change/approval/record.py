@@ -12,6 +12,7 @@ from bot.core.audit import AuditEvent
 from bot.core.change.approval.transition_table import ChangeState
 from bot.core.change.change import Change
 from bot.core.change.policy import Policy, Refusal
+from bot.core.change.sequence import list_steps, list_workloads
 from bot.core.frozen_model import FrozenModel
 from bot.core.hosts.host import Host
 
@@ -38,9 +39,11 @@ class Effect(StrEnum):
     PERSISTS = "persists"
     UNKNOWN = "unknown"
     NOT_MEASURED = "not-measured"
-    """Applied and read back. It was requested directly, so there is no symptom to measure."""
+    """Applied and read back. There is no symptom to measure, or no client was seen that would show recovery."""
     RECURRED = "recurred"
     """It was resolved at first, and the recheck found the problem again."""
+    DOWN = "down"
+    """A service that it restarted or reloaded is not ready."""
 
 
 class ChangeRecord(FrozenModel):
@@ -87,11 +90,15 @@ class ChangeRecord(FrozenModel):
     output: str = Field(default="", exclude_if=lambda output: not output)
     """The end of a declared script's output, safe to display. It stays out of the audit log, which cannot be edited."""
     rechecked_at: str = Field(default="", exclude_if=lambda at: not at)
-    """When a resolved effect was checked again (UTC)."""
+    """When the effect was checked again (UTC)."""
     recheck_error: str = Field(default="", exclude_if=lambda error: not error)
     """Why that recheck was inconclusive."""
     lost_approval: str | None = Field(default=None, exclude_if=lambda cause: cause is None)
     """Why it has lost a vote since the last one was cast, or "". None before the first vote and once it is approved."""
+    unneeded: bool = Field(default=False, exclude_if=lambda unneeded: not unneeded)
+    """Whether it is stale because its problem is no longer found."""
+    progress: str = Field(default="", exclude_if=lambda progress: not progress)
+    """What its verification is waiting for."""
 
     @property
     def voters(self) -> str:
@@ -100,9 +107,12 @@ class ChangeRecord(FrozenModel):
 
 
 def awaits_recheck(record: ChangeRecord) -> bool:
-    """Whether a fix is applied and verified, and has not been checked again."""
-    is_verified = record.state is ChangeState.DONE and record.effect is Effect.RESOLVED and bool(record.measured_at)
-    return is_verified and not record.rechecked_at
+    """Whether a fix, restart or reload has a result that may still change, and has not been checked again."""
+    if record.state is not ChangeState.DONE or not record.measured_at or record.rechecked_at:
+        return False
+    if record.effect is Effect.NOT_MEASURED:
+        return bool(record.change.finding or list_workloads(list_steps(record.change)))
+    return record.effect in (Effect.RESOLVED, Effect.DOWN)
 
 
 def is_in_progress(record: ChangeRecord) -> bool:

@@ -44,6 +44,8 @@ class ChangeTransition(StrEnum):
     REVERT = "revert"
     STOP = "stop"
     RECHECK = "recheck"
+    CANCEL = "cancel"
+    AWAIT_READINESS = "await"
 
 
 _EVENT_BY_OUTCOME = MappingProxyType(
@@ -77,6 +79,9 @@ TRANSITIONS: Mapping[tuple[ChangeState | None, ChangeTransition], Mapping[Change
         (ChangeState.APPROVED, ChangeTransition.REVOKE): {ChangeState.PENDING: "VoteRevoked"},
         (ChangeState.PENDING, ChangeTransition.EXPIRE): {ChangeState.EXPIRED: "ChangeExpired"},
         (ChangeState.APPROVED, ChangeTransition.EXPIRE): {ChangeState.EXPIRED: "ChangeExpired"},
+        (ChangeState.PENDING, ChangeTransition.CANCEL): {ChangeState.STALE: "ChangeSettled"},
+        (ChangeState.APPROVED, ChangeTransition.CANCEL): {ChangeState.STALE: "ChangeSettled"},
+        (ChangeState.CLAIMED, ChangeTransition.CANCEL): {ChangeState.STALE: "ChangeSettled"},
         (ChangeState.APPROVED, ChangeTransition.CLAIM): {
             ChangeState.CLAIMED: "ChangeClaimed",
             ChangeState.APPROVED: "ChangeDelayed",
@@ -95,6 +100,7 @@ TRANSITIONS: Mapping[tuple[ChangeState | None, ChangeTransition], Mapping[Change
         (ChangeState.UNKNOWN, ChangeTransition.RESOLVE): _EVENT_BY_OUTCOME,
         (ChangeState.UNKNOWN, ChangeTransition.STILL_UNKNOWN): {ChangeState.UNKNOWN: "OutcomeStillUnknown"},
         (ChangeState.UNKNOWN, ChangeTransition.SETTLE_MANUALLY): dict.fromkeys(MANUAL_OUTCOMES, "ChangeSettledByHand"),
+        (ChangeState.DONE, ChangeTransition.AWAIT_READINESS): {ChangeState.DONE: "ReadinessAwaited"},
         (ChangeState.DONE, ChangeTransition.RECORD_EFFECT): {ChangeState.DONE: "EffectObserved"},
         (ChangeState.DONE, ChangeTransition.RECHECK): {ChangeState.DONE: "EffectRechecked"},
         (ChangeState.DONE, ChangeTransition.REVERT): {ChangeState.REVERTED: "ChangeReverted"},
@@ -129,7 +135,7 @@ INVALID_TRANSITION_MESSAGES: Mapping[ChangeState, str] = MappingProxyType(
         ChangeState.INTENT: "already being applied (approved by {voters})",
         ChangeState.DONE: "already applied (approved by {voters})",
         ChangeState.FAILED: "already failed ({reason})",
-        ChangeState.STALE: "not applied, because the host had changed",
+        ChangeState.STALE: "not applied ({reason})",
         ChangeState.UNKNOWN: "already sent; the outcome is unknown until the host has been read",
         ChangeState.REVERTED: "already rolled back",
     }

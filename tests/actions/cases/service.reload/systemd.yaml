@@ -19,5 +19,4 @@ plan:
     - [[systemctl, show, -p, InvocationID, nginx.service], equals, InvocationID=5c3e]
   verify:
     - [[systemctl, show, -p, ActiveState, nginx.service], equals, ActiveState=active]
-    - [[systemctl, show, -p, MainPID, nginx.service], equals, MainPID=812]
     - [[systemctl, show, -p, InvocationID, nginx.service], equals, InvocationID=5c3e]

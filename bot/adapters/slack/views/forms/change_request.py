@@ -9,7 +9,7 @@ from typing import Any
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.typed_names import quote_word
 from bot.adapters.slack.typed_text import split_words
-from bot.adapters.slack.views.answers import BUTTON_VALUE_MAX, OPEN_CHANGE_FORM, Catalog
+from bot.adapters.slack.views.answers import BUTTON_VALUE_MAX, Catalog
 from bot.adapters.slack.views.blocks import (
     Block,
     Element,
@@ -25,6 +25,7 @@ from bot.adapters.slack.views.blocks import (
     text_line,
     text_run,
 )
+from bot.adapters.slack.views.change_card import OPEN_CHANGE_FORM
 from bot.adapters.slack.views.forms.fields import (
     OPTION_VALUE_MAX,
     OPTIONS_MAX,

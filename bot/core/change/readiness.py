@@ -1,0 +1,144 @@
+"""Decides whether a service is ready after a change, and whether it is serving clients.
+
+A service is ready when the listeners that it had before the change are back, and it has taken something from their
+queues. An open port is not enough: many servers open it long before they accept, and systemd keeps it open for them.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Literal
+
+from bot.core.frozen_model import FrozenModel
+from bot.core.text import format_first_names
+
+NOT_RUNNING = "is not running"
+FIRST_EPHEMERAL_PORT = 32768
+MIN_ARRIVALS = 2
+"""One connection in a namespace's counter could be netdiag's own login."""
+
+SocketProtocol = Literal["tcp", "udp", "unix"]
+
+
+class Listener(FrozenModel):
+    """What identifies a listening socket across a restart. That excludes its address, which a container may lose."""
+
+    protocol: SocketProtocol
+    port: int = 0
+    path: str = ""
+    is_loopback: bool = False
+    container: str = ""
+    """Set if the workload is a unit that runs this container."""
+
+    def __str__(self) -> str:
+        name = self.path or (f"UDP :{self.port}" if self.protocol == "udp" else f":{self.port}")
+        return f"{name} in {self.container}" if self.container else name
+
+    @property
+    def may_move(self) -> bool:
+        """Whether the server may choose another port or path at each start, as a JVM does for RMI."""
+        return self.protocol == "unix" or self.port >= FIRST_EPHEMERAL_PORT
+
+
+class Baseline(FrozenModel):
+    """What a workload has to offer again after a change."""
+
+    listeners: tuple[Listener, ...] = ()
+    must_listen: bool = False
+    """It had no listener, but is known to be a server."""
+    unread: str = ""
+    """Why its listeners are unknown."""
+    taken: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class ListenerState:
+    """One listener at one moment."""
+
+    address: str = ""
+    pid: int = 0
+    """A process in its network namespace; 0 for the host's own."""
+    waiting: int = 0
+    """Connections in its accept queue, or unread bytes for UDP."""
+    served: frozenset[str] = frozenset()
+    """The peers of the open connections that the service has accepted and read."""
+    unread: frozenset[str] = frozenset()
+    """The peers of the connections with unread data."""
+    closed: frozenset[str] = frozenset()
+    """The peers of the connections that have ended in order, possibly before the change."""
+    arrivals: int | None = None
+    """Its namespace's total of incoming connections, or of read datagrams. None if another server shares it."""
+    unrelated: frozenset[str] = frozenset()
+    """The other connections that `arrivals` includes, such as SSH logins."""
+
+
+@dataclass(frozen=True, slots=True)
+class WorkloadState:
+    """A service, container or process at one moment."""
+
+    instance: str
+    """Changes with each start. Empty if it is not running."""
+    listeners: Mapping[Listener, ListenerState] = field(default_factory=dict)
+
+
+def list_missing_listeners(baseline: Baseline, state: WorkloadState) -> list[Listener]:
+    new_listeners = [listener for listener in state.listeners if listener not in baseline.listeners]
+    replacements = Counter(listener.protocol for listener in new_listeners if listener.may_move)
+    missing = []
+    for listener in baseline.listeners:
+        if listener in state.listeners or listener.model_copy(update={"is_loopback": False}) in state.listeners:
+            continue
+        if listener.may_move and replacements[listener.protocol]:
+            replacements[listener.protocol] -= 1
+        else:
+            missing.append(listener)
+    return missing
+
+
+def explain_outage(baseline: Baseline, state: WorkloadState) -> str | None:
+    """Completes a sentence about the workload: "is not listening on :8000". None if it is running and listening."""
+    if not state.instance:
+        return NOT_RUNNING
+    if missing := list_missing_listeners(baseline, state):
+        remaining = [f"localhost{listener}" if listener.is_loopback else listener for listener in state.listeners]
+        only = f", only on {name_listeners(remaining)}" if remaining else ""
+        return f"is not listening on {name_listeners(missing)}{only}"
+    return "is not listening" if baseline.must_listen and not state.listeners else None
+
+
+def name_listeners(listeners: Iterable[Listener | str]) -> str:
+    return format_first_names(sorted(set(map(str, listeners))), 4)
+
+
+def list_blocked_listeners(readings: Sequence[WorkloadState]) -> list[Listener]:
+    """The listeners at which clients are waiting, and which took nothing from their queue in these readings."""
+    return [
+        listener
+        for listener, latest in readings[-1].listeners.items()
+        if latest.waiting and not _has_accepted([state.listeners.get(listener, latest) for state in readings])
+    ]
+
+
+def _has_accepted(states: Sequence[ListenerState]) -> bool:
+    first, latest = states[0], states[-1]
+    has_shrunk = latest.waiting < max(state.waiting for state in states)
+    return has_shrunk or any(state.served or state.closed - first.closed for state in states)
+
+
+def list_serving_listeners(earlier: WorkloadState, later: WorkloadState) -> list[Listener]:
+    """The listeners that have served a client between two readings."""
+    return [
+        listener for listener, state in later.listeners.items() if _has_served(earlier.listeners.get(listener), state)
+    ]
+
+
+def _has_served(earlier: ListenerState | None, later: ListenerState) -> bool:
+    if earlier is None:
+        return bool(later.served)
+    if later.served or later.closed - earlier.closed - earlier.served or later.waiting < earlier.waiting:
+        return True
+    # A short connection that the client closes leaves no socket behind, so only the counter shows it.
+    if earlier.arrivals is None or later.arrivals is None or earlier.unread & later.unread:
+        return False
+    queued = later.waiting - earlier.waiting + len(later.unread)
+    return later.arrivals - earlier.arrivals - len(later.unrelated - earlier.unrelated) - queued >= MIN_ARRIVALS

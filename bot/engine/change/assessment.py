@@ -1,0 +1,188 @@
+"""Finds out what an applied change has achieved. The first verification and the recheck apply the same rules.
+
+1. The services that it restarted or reloaded must be ready. Otherwise they are down.
+2. Its finding must be gone, or its path must work.
+3. A client must have been served. Otherwise the change is only "applied".
+"""
+
+import asyncio
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
+from typing import Any
+
+from bot.core.change.approval import ChangeRecord, Effect, record_progress
+from bot.core.change.change import Change
+from bot.core.change.sequence import list_steps, list_workloads
+from bot.core.change.wording import NOTHING_TO_MEASURE, describe_until_restart, join_sentences
+from bot.core.diagnosis.remaining_impact import causes_of
+from bot.core.errors import NetdiagError, RequestError
+from bot.core.path.answer import PathStatus, describe_path_after_change
+from bot.core.path.question import PathQuestion
+from bot.core.timestamps import format_timestamp, parse_timestamp
+from bot.engine.change.context import ChangeContext
+from bot.engine.change.path_fixes import read_question, read_run_data, retest_path, verify_by_path
+from bot.engine.change.readiness import NotReady, ReadinessWatch
+from bot.engine.change.symptom import NO_CLIENT, SymptomReader, SymptomState
+from bot.engine.ports import value_kinds
+
+MAX_VISITS = 2
+"""Visits before a symptom counts as persistent or unknown: a queue needs time to drain, and a host to respond."""
+MAX_VISITS_WITHOUT_CLIENTS = 3
+"""Clients may be backing off after an outage."""
+MIN_WAIT_SECONDS = 10.0
+"""The wait for readiness once the deadline has passed, as in a recheck. A healthy server may pause for a moment."""
+EVIDENCE_RETENTION = timedelta(days=30)
+"""The minimum retention of the data needed for verification (`bot.engine.ports.value_kinds`)."""
+
+_UNCONFIRMED = "Recovery is unconfirmed"
+_EFFECT_BY_PATH_STATUS = {PathStatus.OK: Effect.RESOLVED, PathStatus.UNKNOWN: Effect.UNKNOWN}
+
+
+async def list_applied_steps(context: ChangeContext, change: Change) -> Sequence[Change]:
+    """The steps of the same approval on this host, up to this one."""
+    first = await context.store.get(change.follows) if change.follows else None
+    steps = list_steps(first.change) if first else ()
+    step_ids = [step.id for step in steps]
+    return steps[: step_ids.index(change.id) + 1] if change.id in step_ids else (change,)
+
+
+@dataclass(slots=True)
+class Assessment:
+    """One assessment of a change. `record` is one of the applied `steps`."""
+
+    context: ChangeContext
+    record: ChangeRecord
+    steps: Sequence[Change]
+    is_recheck: bool = False
+    _reported: set[NotReady] = field(default_factory=set)
+
+    @property
+    def ready_timeout(self) -> int:
+        return max(step.plan.ready_timeout for step in self.steps)
+
+    async def run(self) -> SymptomState:
+        """Raises StoreUnavailable."""
+        change = self.record.change
+        workloads = list_workloads(self.steps)
+        if not workloads and (change.reverts or not change.playbook):
+            return SymptomState(Effect.NOT_MEASURED, NOTHING_TO_MEASURE)
+        try:
+            watch = await ReadinessWatch.of(self.context, self.context.host(change.host), workloads)
+            problem = await self._wait(watch)
+            if problem and not problem.is_unread:
+                return self._describe_problem(problem)
+            if change.reverts or not change.playbook:
+                return self._describe_problem(problem) if problem else await self._assess_request(watch)
+            run_data = await read_run_data(self.context, self.record)
+            if question := read_question(change, run_data):
+                return await self._assess_path(question)
+            reader = await self._create_reader(run_data.get("params", {}))
+            return await self._assess_finding(reader, watch, unread=problem)
+        except NetdiagError as error:
+            return SymptomState(Effect.UNKNOWN, f"not checked: {error}")
+
+    async def _wait(self, watch: ReadinessWatch) -> NotReady | None:
+        """The deadline counts from the change, so it also holds if another process takes over."""
+        applied_at = parse_timestamp(self.record.settled_at or self.record.change.created)
+        deadline = applied_at + timedelta(seconds=self.ready_timeout)
+        remaining = 0 if self.is_recheck else (deadline - self.context.clock.now()).total_seconds()
+
+        async def report(problem: NotReady) -> None:
+            # Each report is an audit entry, and a crash loop would repeat the same few until the deadline.
+            if self.is_recheck or problem in self._reported:
+                return
+            self._reported.add(problem)
+            progress = f"{problem}; waiting until {format_timestamp(deadline)}"
+            await self.context.store.transact(
+                self.record.change.id, lambda current: record_progress(current, progress, self.context.clock.now())
+            )
+
+        return await watch.wait(min(self.ready_timeout, max(remaining, MIN_WAIT_SECONDS)), report)
+
+    def _describe_problem(self, problem: NotReady) -> SymptomState:
+        if problem.is_unread:
+            return SymptomState(Effect.UNKNOWN, str(problem))
+        if problem.workload.kind == "process":  # the card said that it would stay down
+            return SymptomState(Effect.NOT_MEASURED, f"{problem}, because nothing has started it again")
+        return SymptomState(Effect.DOWN, str(problem))
+
+    async def _find_relapse(self, watch: ReadinessWatch) -> SymptomState | None:
+        """Read the workloads again, which also finds their clients. One that has gone down may still return in time."""
+        problem = await self._wait(watch) if await watch.find_outage() else None
+        return self._describe_problem(problem) if problem else None
+
+    async def _assess_request(self, watch: ReadinessWatch) -> SymptomState:
+        if watch.listeners:
+            await asyncio.sleep(MAX_VISITS_WITHOUT_CLIENTS * self.context.poll_interval)
+            if relapse := await self._find_relapse(watch):
+                return relapse
+        if not watch.listeners:
+            return SymptomState(Effect.NOT_MEASURED, watch.describe() or NOTHING_TO_MEASURE)
+        clients = "and is serving clients" if watch.list_serving() else f"but {NO_CLIENT}"
+        return SymptomState(Effect.NOT_MEASURED, f"{watch.describe()}, {clients}")
+
+    async def _assess_path(self, question: PathQuestion) -> SymptomState:
+        """The test's own connections are the clients."""
+        if not self.is_recheck:
+            effect, note, follow_up = await verify_by_path(self.context, self.record, question)
+            return SymptomState(effect, note, follow_up=follow_up)
+        report = await retest_path(self.context, self.record, question)
+        if report is None:
+            return SymptomState(Effect.UNKNOWN, "the path was not retested")
+        effect = _EFFECT_BY_PATH_STATUS.get(report.status, Effect.PERSISTS)
+        return SymptomState(effect, describe_path_after_change(report))
+
+    async def _create_reader(self, params: Mapping[str, Any]) -> SymptomReader:
+        """Raises RequestError."""
+        change = self.record.change
+        playbook = self.context.playbooks.get(change.playbook)
+        if playbook is None:
+            raise RequestError(f"playbook {change.playbook} no longer exists")
+        check = playbook.find_check(change.finding)
+        if check is None:
+            raise RequestError(f"playbook {change.playbook} no longer checks {change.finding}")
+        if self.context.clock.now() - parse_timestamp(change.created) > EVIDENCE_RETENTION:
+            raise RequestError(f"it is more than {EVIDENCE_RETENTION.days} days old; run the playbook again")
+        original = await self.context.store.get_value(value_kinds.FINDING, change.id) or {}
+        return SymptomReader(self.context, change, playbook, check, original, params, self.is_recheck)
+
+    async def _assess_finding(
+        self, reader: SymptomReader, watch: ReadinessWatch, *, unread: NotReady | None
+    ) -> SymptomState:
+        # A longer queue takes a moment to fill. After a restart, waiting for readiness has given it that time.
+        may_fill = not watch.baselines and bool(causes_of(reader.playbook, reader.check.id))
+        visits_by_effect = {
+            Effect.RESOLVED: MAX_VISITS if may_fill else 1,
+            Effect.NOT_MEASURED: MAX_VISITS_WITHOUT_CLIENTS,
+        }
+        visit_count = 0
+        while True:
+            state = await reader.read()
+            visit_count += 1
+            if not unread and (relapse := await self._find_relapse(watch)):
+                return relapse
+            if state.effect is Effect.RESOLVED:
+                state = self._describe_problem(unread) if unread else self._require_clients(state, reader, watch)
+            if self.is_recheck or visit_count >= visits_by_effect.get(state.effect, MAX_VISITS):
+                return state
+            await asyncio.sleep(self.context.poll_interval)
+
+    def _require_clients(self, state: SymptomState, reader: SymptomReader, watch: ReadinessWatch) -> SymptomState:
+        doubt = state.doubt
+        is_about_service = "process" in reader.scope or reader.check.traffic is None
+        if watch.listeners and is_about_service:
+            doubt = "" if _is_finding_served(reader.scope, watch) else NO_CLIENT
+        elif not watch.baselines and (restart_note := describe_until_restart(self.steps[0])):
+            return replace(state, effect=Effect.NOT_MEASURED, note=join_sentences(_UNCONFIRMED, restart_note))
+        if not doubt:
+            return state
+        note = join_sentences(watch.describe(), f"{_UNCONFIRMED}: {doubt}")
+        return replace(state, effect=Effect.NOT_MEASURED, note=note, measures=())
+
+
+def _is_finding_served(scope: Mapping[str, Any], watch: ReadinessWatch) -> bool:
+    """If the finding names one of the listeners, only its clients count, and not those of a metrics port."""
+    socket = str(scope.get("local") or scope.get("socket"))
+    named = {item for item in watch.listeners if socket == item.path or socket.endswith(f":{item.port}")}
+    return any(listener in named or not named for listener in watch.list_serving())

@@ -1,0 +1,112 @@
+"""Repeats the diagnosis or path test of a proposed fix just before it runs. A direct request needs no finding."""
+
+import asyncio
+from collections.abc import Mapping
+from typing import Any, cast
+
+from bot.core.change.approval import ChangeRecord
+from bot.core.change.approval.execution import REDIAGNOSIS_SECONDS
+from bot.core.change.change import Change
+from bot.core.change.sequence import list_steps
+from bot.core.diagnosis.fix_need import Cause, Need, ProposedFix, judge_need
+from bot.core.errors import RequestError
+from bot.core.hosts.host import Host
+from bot.core.path.answer import PathReport, PathStatus, describe_path_after_change
+from bot.core.playbook.playbook import list_visit_probes
+from bot.engine.change.context import ChangeContext
+from bot.engine.change.path_fixes import read_question, read_run_data, retest_path
+from bot.engine.change.preflight import find_failed_precondition
+from bot.engine.compute import compute, is_large_visit
+from bot.engine.diagnosis.compare import ComparingReader
+from bot.engine.diagnosis.observe import HostReader, diagnose_host
+from bot.engine.diagnosis.totals_loader import TotalsLoader
+
+MAX_TESTS = 2
+"""An approved fix is dropped only if a second test agrees."""
+MAX_COUNTER_TESTS = 4
+"""Drops can come in bursts, so a counter is watched for as long as in a longer visit."""
+
+
+async def check_need(context: ChangeContext, host: Host, record: ChangeRecord) -> Need:
+    """Never DORMANT. Raises StoreUnavailable."""
+    if not record.change.is_proposed_fix:
+        return Need(Cause.PRESENT)
+    fix = describe_fix(context, record.change)
+    if fix is None:
+        return Need(Cause.CHANGED, f"no playbook checks {record.change.finding} any more")
+    run_data = await read_run_data(context, record)
+    try:
+        async with asyncio.timeout(REDIAGNOSIS_SECONDS):
+            for number in range(MAX_COUNTER_TESTS if fix.check.past else MAX_TESTS):
+                need = await _test_again(context, record, fix, run_data, is_repeated=number > 0)
+                if need.cause not in (Cause.GONE, Cause.CHANGED):
+                    break
+            if need.cause in (Cause.DORMANT, Cause.UNKNOWN):
+                need = await judge_by_preconditions(context, host, record.change) or need
+    except TimeoutError:
+        return Need(Cause.UNKNOWN, f"the diagnosis took more than {REDIAGNOSIS_SECONDS} s")
+    except RequestError as error:
+        return Need(Cause.CHANGED, f"its diagnosis cannot be repeated: {error}")
+    return Need(Cause.PRESENT) if need.cause is Cause.DORMANT else need
+
+
+def describe_fix(context: ChangeContext, change: Change) -> ProposedFix | None:
+    """None if its check no longer exists."""
+    playbook = context.playbooks.get(change.playbook)
+    check = playbook.find_check(change.finding) if playbook else None
+    if check is None:
+        return None
+    action = context.actions.get(change.action)
+    value_params = action.guide.value_params if action and action.guide else ()
+    return ProposedFix(change, check, value_params)
+
+
+async def judge_by_preconditions(context: ChangeContext, host: Host, change: Change) -> Need | None:
+    """CHANGED if one of the steps could no longer run, and otherwise None."""
+    for step in list_steps(change):
+        if reason := await find_failed_precondition(context, host, step):
+            return Need(Cause.CHANGED, reason)
+    return None
+
+
+async def _test_again(
+    context: ChangeContext, record: ChangeRecord, fix: ProposedFix, run_data: Mapping[str, Any], *, is_repeated: bool
+) -> Need:
+    """Raises RequestError."""
+    change = record.change
+    if question := read_question(change, run_data):
+        report = await retest_path(context, record, question)
+        return judge_need_by_path(fix, report) if report else Need(Cause.UNKNOWN, "the path was not retested")
+    # Before the fix is dropped, the other playbooks that could propose it are run too.
+    playbooks = [
+        playbook
+        for playbook in context.playbooks.values()
+        if playbook.name == change.playbook
+        or (is_repeated and change.action in playbook.actions and not playbook.on_request)
+    ]
+    host = context.host(change.host)
+    reader = cast("HostReader", context.observer)  # a single visit needs no clock
+    if context.history:
+        reader = ComparingReader(reader, TotalsLoader(context.history))
+    visit = await reader.visit(host, list_visit_probes(playbooks))
+    params = run_data.get("params", {})
+    return judge_need(fix, await compute(is_large_visit(visit), diagnose_host, host, visit, playbooks, params))
+
+
+def judge_need_by_path(fix: ProposedFix, report: PathReport) -> Need:
+    change = fix.change
+    summary = describe_path_after_change(report)
+    # A setting is its own cause, but that a service has not been restarted does not show that it needs to be.
+    is_setting = not change.plan.workloads
+    if report.status is PathStatus.OK:
+        return Need(Cause.DORMANT) if fix.check.intermittent and is_setting else Need(Cause.GONE, summary)
+    findings = [finding for hop in report.hops if hop.host == change.host for finding in hop.details]
+    if any(fix.is_offered_by(finding) for finding in findings):
+        return Need(Cause.PRESENT)
+    if is_setting:
+        return Need(Cause.DORMANT)
+    if report.status is PathStatus.UNKNOWN:
+        return Need(Cause.UNKNOWN, summary)
+    if not report.is_diagnosed and any(finding.fingerprint == change.fingerprint for finding in findings):
+        return Need(Cause.PRESENT)
+    return Need(Cause.CHANGED, f"a new path test no longer proposes this fix: {summary}")

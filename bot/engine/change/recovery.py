@@ -1,0 +1,78 @@
+"""Closes the open fixes whose problem a later diagnosis, sweep or path test no longer finds."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Sequence
+
+import structlog
+
+from bot.core.change.approval import ChangeRecord, ChangeState, cancel_fix
+from bot.core.diagnosis.fix_need import Cause, Need, ProposedFix, judge_need
+from bot.core.path.answer import PathReport, PathStatus
+from bot.core.path.question import PathQuestion
+from bot.core.report.report import HostReport
+from bot.core.timestamps import format_timestamp
+from bot.engine.change.context import ChangeContext
+from bot.engine.change.need import describe_fix, judge_by_preconditions, judge_need_by_path
+from bot.engine.change.path_fixes import describe_question, read_run_data
+from bot.engine.diagnosis.run import PlannedRun
+from bot.engine.ports.store import StoreUnavailable
+
+log = structlog.get_logger()
+
+Judge = Callable[[ChangeRecord, ProposedFix], Awaitable[Need | None]]
+"""Returns None if the run says nothing about this fix."""
+
+
+async def close_after_diagnosis(context: ChangeContext, plan: PlannedRun, reports: Sequence[HostReport]) -> None:
+    report_by_host = {report.host: report for report in reports if report.failure is None}
+    playbook_names = {playbook.name for playbook in plan.playbooks}
+
+    async def judge(record: ChangeRecord, fix: ProposedFix) -> Need | None:
+        report = report_by_host.get(record.change.host)
+        if report is None:
+            return None
+        run_data = await read_run_data(context, record)
+        if "path" in run_data:  # a host's diagnosis does not test the path, but someone may have applied the fix
+            return Need(Cause.DORMANT)
+        # With other parameters, anyone who may run a diagnosis could hide the finding.
+        if fix.check.playbook not in playbook_names or run_data.get("params", {}) != dict(plan.request.params):
+            return None
+        need = judge_need(fix, report)
+        was_recent = any(finding.fingerprint == record.change.fingerprint for finding in report.findings)
+        return Need(Cause.DORMANT) if need.cause is Cause.GONE and was_recent else need
+
+    await _close_fixes(context, plan.run, format_timestamp(plan.started), judge)
+
+
+async def close_after_path(context: ChangeContext, question: PathQuestion, report: PathReport) -> None:
+    async def judge(record: ChangeRecord, fix: ProposedFix) -> Need | None:
+        original = (await read_run_data(context, record)).get("path", {})
+        is_same_path = describe_question(question).items() <= original.items()
+        return judge_need_by_path(fix, report) if is_same_path else None
+
+    if report.status is PathStatus.OK and question.attempts:
+        await _close_fixes(context, report.run, report.started, judge)
+
+
+async def _close_fixes(context: ChangeContext, run: str, started: str, judge: Judge) -> None:
+    async def close(record: ChangeRecord) -> None:
+        change = record.change
+        fix = describe_fix(context, change)
+        need = await judge(record, fix) if fix and change.host in context.inventory.hosts else None
+        if need and need.cause is Cause.DORMANT:
+            need = await judge_by_preconditions(context, context.host(change.host), change)
+        elif need and need.cause is not Cause.GONE:
+            return
+        if need:
+            reason, is_gone = need.reason, need.cause is Cause.GONE
+            await context.store.transact(
+                change.id, lambda current: cancel_fix(current, reason, context.clock.now(), is_unneeded=is_gone)
+            )
+
+    try:
+        records = await context.store.list(states=[ChangeState.PENDING, ChangeState.APPROVED])
+        earlier = [record for record in records if record.run != run and record.change.created <= started]
+        await asyncio.gather(*(close(record) for record in earlier if record.change.is_proposed_fix))
+    except StoreUnavailable as error:
+        # The run reports the outage itself, and each fix is tested again before it runs.
+        log.debug("changes.not.closed", why=str(error))

@@ -1,0 +1,157 @@
+"""Repeats a finding's check after its fix. The absence of the finding is necessary for "fixed", but not sufficient."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+from bot.core.change.approval import Effect
+from bot.core.change.change import Change
+from bot.core.change.wording import describe_measures, join_measures, join_sentences
+from bot.core.diagnosis.diagnosis import diagnose_snapshot, measure_evidence
+from bot.core.diagnosis.increase import read_totals
+from bot.core.diagnosis.remaining_impact import (
+    causes_of,
+    find_missing_evidence,
+    find_recurrence,
+    find_remaining_impact,
+    find_remaining_measure,
+    units_of,
+)
+from bot.core.hosts.host import HostFailure
+from bot.core.playbook.playbook import FindingCheck, Playbook
+from bot.core.report.report import Finding, HostReport
+from bot.core.text import format_count
+from bot.core.visit.snapshot import Snapshot
+from bot.core.visit.totals import Comparison, FixedFinding, VisitTotals, fix_totals_key
+from bot.engine.change.client_traffic import has_traffic, read_old_sockets, read_peer_sockets
+from bot.engine.change.context import ChangeContext
+from bot.engine.compute import compute, is_large_visit
+
+NO_CLIENT = "no client was seen"
+
+Measures = tuple[tuple[str, str], ...]
+"""Labelled before-and-after values (`bot.core.change.wording.describe_measures`)."""
+
+
+@dataclass(frozen=True, slots=True)
+class SymptomState:
+    """The state of the symptom after the change. `remaining` is the finding that remains, with its snapshot."""
+
+    effect: Effect
+    note: str
+    measures: Measures = ()
+    remaining: tuple[Finding, Snapshot] | None = None
+    doubt: str = ""
+    """Why this visit alone does not prove a RESOLVED effect."""
+    snapshot: Snapshot | None = None
+    follow_up: str | None = None
+    """The change that was proposed as the next step."""
+
+
+@dataclass(frozen=True, slots=True)
+class SymptomReader:
+    """Reads the symptom of one fix. `original` is its finding, as JSON."""
+
+    context: ChangeContext
+    change: Change
+    playbook: Playbook
+    check: FindingCheck
+    original: Mapping[str, Any]
+    params: Mapping[str, Any]
+    is_recheck: bool
+
+    @property
+    def scope(self) -> Mapping[str, Any]:
+        return dict(self.original.get("scope", {}))
+
+    async def read(self) -> SymptomState:
+        probe_names = (*self.playbook.probes, "identity", *(["tcp_ext"] if self.check.traffic else []))
+        visit = await self.context.observer.visit(self.context.host(self.change.host), probe_names)
+        if isinstance(visit, HostFailure):
+            return SymptomState(Effect.UNKNOWN, f"the host could not be read again: {visit.reason}")
+        if not self.is_recheck:
+            await self._save_totals(visit)
+        elif totals := await self._read_totals():
+            # The counters since the verification also show a problem that comes in bursts.
+            visit = replace(visit, comparison=Comparison([totals]))
+        state = await compute(is_large_visit(visit), self._evaluate, visit)
+        if self.check.traffic == "peer" and state.effect is not Effect.UNKNOWN:
+            state = await self._judge_by_new_sockets(state)
+        return replace(state, snapshot=visit)
+
+    def _evaluate(self, snapshot: Snapshot) -> SymptomState:
+        playbook, change = self.playbook, self.change
+        report = diagnose_snapshot([playbook], snapshot, self.params)
+        old_evidence = self.original.get("evidence", {})
+        evidence = measure_evidence(playbook, change.finding, change.fingerprint, snapshot, self.params)
+        measures = describe_measures(old_evidence, evidence or {}, units_of(playbook, change.finding))
+        if self.is_recheck:
+            if finding := find_recurrence(playbook, change, self.original.get("scope"), report.findings):
+                return SymptomState(Effect.PERSISTS, finding.summary.removeprefix("host: "))
+        elif state := self._find_remaining(report, snapshot, evidence or {}, measures):
+            return state
+        if reason := next((check.reason for check in report.undecided if check.id == change.finding), None):
+            return SymptomState(Effect.UNKNOWN, f"not verified: {reason}")
+        causes = causes_of(playbook, change.finding)
+        reason = next((check.reason for check in report.undecided if check.id in causes), None)
+        if reason := reason or find_missing_evidence(playbook, change.finding, old_evidence, evidence or {}):
+            return SymptomState(Effect.UNKNOWN, f"the finding is gone, but recovery is not verified: {reason}")
+        note = join_sentences(self.original.get("relief", ""), join_measures(measures)) or "the finding is gone"
+        doubt = self._explain_doubt(snapshot, has_subject=evidence is not None)
+        return SymptomState(Effect.RESOLVED, note, measures, doubt=doubt)
+
+    def _find_remaining(
+        self, report: HostReport, snapshot: Snapshot, evidence: Mapping[str, Any], measures: Measures
+    ) -> SymptomState | None:
+        comparison = join_measures(measures)
+        for finding in report.findings:
+            if finding.fingerprint == self.change.fingerprint:
+                return SymptomState(Effect.PERSISTS, comparison or finding.summary, measures, (finding, snapshot))
+        impact = find_remaining_impact(self.playbook, self.check.id, self.scope, evidence, report.findings)
+        if not impact:
+            return None
+        remaining_measure = find_remaining_measure(self.playbook, self.check.id, evidence)
+        is_shown = remaining_measure is not None and remaining_measure[0].label in dict(measures)
+        return SymptomState(Effect.PERSISTS, comparison if is_shown else join_sentences(impact, comparison), measures)
+
+    def _explain_doubt(self, snapshot: Snapshot, *, has_subject: bool) -> str:
+        """Other traffic says nothing about a process that is gone."""
+        if not has_subject and (self.check.traffic is None or "process" in self.scope):
+            return f"{self.scope.get('process') or 'the subject of the finding'} could not be measured again"
+        if self.check.traffic and not has_traffic(self.check.traffic, self.scope, snapshot):
+            return NO_CLIENT
+        return ""
+
+    async def _judge_by_new_sockets(self, state: SymptomState) -> SymptomState:
+        """A connection from before the fix may be backing off, or keep what it negotiated, so it is not counted."""
+        sockets = await read_peer_sockets(self.context, self.context.host(self.change.host), self.scope)
+        if sockets is None:
+            return state
+        old = await read_old_sockets(self.context, self.change)
+        if state.effect is Effect.RESOLVED:
+            if sockets.working or sockets.closed - old:
+                return replace(state, doubt="")
+            # The counters cover all peers, so they count only for connections that leave no socket on this host.
+            may_lack_sockets = self.original.get("evidence", {}).get("direction") in ("inbound", "forwarded")
+            return state if may_lack_sockets else replace(state, doubt=NO_CLIENT)
+        old_open = (sockets.failing or sockets.working) & old
+        if sockets.failing - old or not old_open:
+            return state
+        remark = f"{format_count(len(old_open), 'connection')} from before the change may still be affected"
+        if sockets.failing and sockets.all - old:
+            return SymptomState(Effect.RESOLVED, f"New connections are working; {remark}.")
+        return SymptomState(Effect.RESOLVED, "", doubt=remark)
+
+    async def _save_totals(self, snapshot: Snapshot) -> None:
+        """Store the counters after a fix, so that later visits do not report the drops from before it."""
+        totals = read_totals(snapshot, fix_totals_key(self.change.fingerprint))
+        if totals and self.context.history:
+            totals = totals.model_copy(update={"fixed": FixedFinding(id=self.change.finding, scope=self.scope)})
+            await self.context.history.put_totals(self.change.host, totals.pack(), self.context.clock.now())
+
+    async def _read_totals(self) -> VisitTotals | None:
+        if self.context.history is None:
+            return None
+        stored = (await self.context.history.totals([self.change.host])).get(self.change.host, ())
+        key = fix_totals_key(self.change.fingerprint)
+        return next((totals.unpack() for totals in stored if totals.key == key), None)

@@ -1,0 +1,259 @@
+"""Reads whether a service is running, where it listens, and which clients it has.
+
+It uses the listings of `show`, which are complete and which earlier gates have too.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from bot.core.change.change import Workload
+from bot.core.change.readiness import FIRST_EPHEMERAL_PORT, Listener, ListenerState, SocketProtocol, WorkloadState
+from bot.core.change.traffic import SSH_SERVERS
+from bot.core.hosts.endpoint import parse_address
+from bot.core.hosts.host import Host, HostFailure
+from bot.core.report.counts import Row
+from bot.core.visit.probe import Probe, Unknown
+from bot.core.visit.snapshot import Snapshot
+from bot.engine.change.context import ChangeContext
+from bot.engine.compute import compute, is_large_visit
+from bot.engine.diagnosis.observe import QUICK_WINDOW_SECONDS
+from bot.probes._listings import connections, queues, sockets
+from bot.probes._listings.rows import RowListing
+from bot.probes.container_details.facts import ContainerDetailsFacts
+from bot.probes.container_engine.facts import ContainerEngineFacts
+from bot.probes.left_open.facts import _PORT_RESERVERS as PORT_RESERVERS
+from bot.probes.netns import NetnsFacts
+from bot.probes.tcp_ext import TcpExtFacts
+from bot.probes.units import UnitsFacts, find_socket_unit
+
+WorkloadStates = Mapping[Workload, WorkloadState | Unknown]
+
+_PROBE_BY_KIND = {"container": "container_engine", "unit": "container_details"}
+_GENERATED_NAME = re.compile(r"[a-z]+_[a-z]+\d?")
+"""Docker and Podman give an unnamed container another such name at each start."""
+_CLOSED_STATES = ("FIN-WAIT-2", "TIME-WAIT")
+_ARRIVAL_COUNTERS = {"tcp": ("PassiveOpens",), "udp": ("UdpInDatagrams", "Udp6InDatagrams")}
+
+
+@dataclass(frozen=True, slots=True)
+class _Socket:
+    """A listening socket. `place` is its owner's pod, container or unit, and `namespace` a label."""
+
+    listener: Listener
+    local: str
+    waiting: int
+    process: str
+    pid: int
+    place: str
+    namespace: str
+
+
+async def read_workloads(
+    context: ChangeContext, host: Host, workloads: Sequence[Workload], *, with_unix_clients: bool = False
+) -> WorkloadStates | HostFailure:
+    listings: list[Probe[Any]] = [queues.PROBE, connections.PROBE, *([sockets.PROBE] if with_unix_clients else [])]
+    probe_names = ["units", "tcp_ext", *(probe.name for probe in listings)]
+    probe_names += [name for kind, name in _PROBE_BY_KIND.items() if any(item.kind == kind for item in workloads)]
+    visit = await context.observer.visit_with(host, probe_names, variants=listings, window=QUICK_WINDOW_SECONDS)
+    if isinstance(visit, HostFailure):
+        return visit
+    return {
+        workload: await compute(is_large_visit(visit), describe_workload, workload, visit) for workload in workloads
+    }
+
+
+def describe_workload(workload: Workload, snapshot: Snapshot) -> WorkloadState | Unknown:
+    facts = [snapshot.facts(name) for name in ("units", "netns", queues.PROBE.name, connections.PROBE.name)]
+    match facts:
+        case [UnitsFacts() as units, NetnsFacts() as netns, queues.QueueListing() as listing, RowListing() as table]:
+            all_sockets = [socket for socket in _list_sockets(listing, table, netns) if _is_for_clients(socket)]
+        case _:
+            return next((item for item in facts if isinstance(item, Unknown)), Unknown("its sockets were not read"))
+    containers = _list_containers(workload.name, snapshot) if workload.kind == "unit" else set()
+    own_sockets = [
+        socket for socket in all_sockets if socket.place in containers or _belongs_to(socket, workload, units)
+    ]
+    instance = _identify_instance(workload, snapshot, units, netns)
+    if isinstance(instance, Unknown):
+        return instance
+    if instance and not own_sockets and workload.kind in ("container", "pod") and listing.read != 1:
+        return Unknown("; ".join(listing.unseen))
+    other_sockets = set(all_sockets) - set(own_sockets)
+    traffic = _Traffic(snapshot, netns, _index_connections(table.rows), list(other_sockets))
+    listeners: dict[Listener, ListenerState] = {}
+    for socket in own_sockets:
+        listener = socket.listener
+        if socket.place in containers and not _GENERATED_NAME.fullmatch(socket.place):
+            listener = listener.model_copy(update={"container": socket.place})
+        state = listeners.get(listener) or traffic.describe(socket)
+        listeners[listener] = replace(state, waiting=state.waiting + socket.waiting)
+    return WorkloadState(instance, listeners)
+
+
+def split_endpoint(endpoint: object) -> tuple[str, int]:
+    """The address and port in a column of `ss`. A wildcard port is 0, and an IPv4-mapped address is given as IPv4."""
+    address, _, port = str(endpoint).rpartition(":")
+    address = address.partition("%")[0].strip("[]")
+    return address.removeprefix("::ffff:"), int(port) if port.isdecimal() else 0
+
+
+def _list_sockets(listing: queues.QueueListing, table: RowListing, netns: NetnsFacts) -> Iterator[_Socket]:
+    for queue in listing.queues:
+        namespace = netns.namespaces[queue.netns].label if queue.netns in netns.namespaces else queue.place
+        listener = _parse_listener("unix" if queue.protocol == "unix" else "tcp", queue.listener)
+        yield _Socket(listener, queue.listener, queue.waiting, *_split_process(queue.process), queue.place, namespace)
+    for row in table.rows:
+        if row["state"] == "UNCONN":
+            local, place, waiting = str(row["local"]), str(row["place"] or "host"), int(str(row["recv_q"]))
+            yield _Socket(_parse_listener("udp", local), local, waiting, *_split_process(row["process"]), place, place)
+
+
+def _parse_listener(protocol: SocketProtocol, local: str) -> Listener:
+    if protocol == "unix":
+        return Listener(protocol=protocol, path=local)
+    address, port = split_endpoint(local)
+    parsed = parse_address(address)
+    return Listener(protocol=protocol, port=port, is_loopback=parsed is not None and parsed.is_loopback)
+
+
+def _split_process(process: object) -> tuple[str, int]:
+    name, _, pid = str(process).removesuffix("]").rpartition("[")
+    return name, int(pid) if pid.isdecimal() else 0
+
+
+def _is_for_clients(socket: _Socket) -> bool:
+    """False for a resolver's query socket, a reserved port, and a JVM's attach socket, which a thread dump creates."""
+    listener = socket.listener
+    is_query_socket = listener.protocol == "udp" and listener.port >= FIRST_EPHEMERAL_PORT
+    is_reserved_port = listener.port != 0 and socket.process in PORT_RESERVERS
+    return not (is_query_socket or is_reserved_port or listener.path.endswith(".tmp"))
+
+
+def _list_containers(unit: str, snapshot: Snapshot) -> set[str]:
+    """The names of the containers that a system unit runs. Their processes are outside its cgroup."""
+    facts = snapshot.facts("container_details")
+    containers = facts.containers if isinstance(facts, ContainerDetailsFacts) else ()
+    return {
+        container.name
+        for container in containers
+        for supervisor in container.supervisors
+        if (supervisor.unit, supervisor.uid) == (unit, None) and supervisor.role != "possible"
+    }
+
+
+def _belongs_to(socket: _Socket, workload: Workload, units: UnitsFacts) -> bool:
+    if workload.kind == "process":
+        return (socket.process, socket.namespace) == (workload.name, workload.place)
+    if workload.kind != "unit":
+        return socket.place == (workload.place or workload.name)
+    is_stream_on_host = socket.namespace == "host" and socket.listener.protocol != "udp"
+    socket_unit = find_socket_unit(units, socket.local) if is_stream_on_host else None
+    activated_units = (socket_unit.name, socket_unit.service) if socket_unit else ()
+    return workload.name in (units.of_pid.get(str(socket.pid)), socket.place, *activated_units)
+
+
+def _identify_instance(workload: Workload, snapshot: Snapshot, units: UnitsFacts, netns: NetnsFacts) -> str | Unknown:
+    match workload.kind:
+        case "unit":
+            return _identify_unit(workload.name, units)
+        case "container":
+            return _identify_container(workload.name, snapshot)
+        case "pod":
+            names = [workload.place, workload.name]
+            return " ".join(sorted(key for key, value in netns.pod_containers.items() if value == names))
+        case "process":  # only its listeners matter, because it is meant to exit
+            return workload.name
+
+
+def _identify_unit(name: str, units: UnitsFacts) -> str | Unknown:
+    unit = units.units.get(name)
+    if unit and unit.active:
+        return unit.invocation or str(unit.started)
+    # A socket-activated service may exit when it is idle.
+    for socket in units.sockets.values():
+        if name in (socket.name, socket.service):
+            return str(socket.started)
+    return Unknown("; ".join(units.unseen)) if unit is None and units.unseen else ""
+
+
+def _identify_container(name: str, snapshot: Snapshot) -> str | Unknown:
+    engines = snapshot.facts("container_engine")
+    if not isinstance(engines, ContainerEngineFacts):
+        return engines if isinstance(engines, Unknown) else Unknown("the containers were not read")
+    for container in engines.containers:
+        if container.label == name:
+            return str(container.pid) if container.state == "running" else ""
+    return Unknown("; ".join(engines.unseen)) if engines.unseen else ""
+
+
+def _index_connections(rows: Sequence[Row]) -> Mapping[tuple[str, int], Sequence[Row]]:
+    """The incoming TCP connections by namespace and port."""
+    index: defaultdict[tuple[str, int], list[Row]] = defaultdict(list)
+    for row in rows:
+        place = str(row["place"] or "host")
+        address, port = split_endpoint(row["local"])
+        peer_address, peer_port = split_endpoint(row["peer"])
+        if row["direction"] == "in":
+            index[place, port].append(row)
+        elif row["state"] == "TIME-WAIT" and address == peer_address:
+            # If a local client closes first, only its own end remains.
+            index[place, peer_port].append({**row, "peer": row["local"]})
+    return index
+
+
+@dataclass(frozen=True, slots=True)
+class _Traffic:
+    """Finds the clients of a workload's listeners. `other_sockets` are the listeners of everything else."""
+
+    snapshot: Snapshot
+    netns: NetnsFacts
+    connections: Mapping[tuple[str, int], Sequence[Row]]
+    other_sockets: Sequence[_Socket]
+
+    def describe(self, socket: _Socket) -> ListenerState:
+        if socket.listener.protocol == "unix":
+            return ListenerState(served=self._list_unix_clients(socket))
+        if socket.listener.protocol == "udp":
+            return ListenerState(arrivals=self._count_arrivals(socket))
+        rows = self.connections.get((socket.namespace, socket.listener.port), ())
+        # A connection has no process while it is in the accept queue.
+        accepted = [row for row in rows if row["process"]]
+        return ListenerState(
+            address=split_endpoint(socket.local)[0],
+            pid=0 if socket.namespace == "host" else socket.pid,
+            served=frozenset(str(row["peer"]) for row in accepted if row["state"] == "ESTAB" and not row["recv_q"]),
+            unread=frozenset(str(row["peer"]) for row in accepted if row["recv_q"]),
+            closed=frozenset(str(row["peer"]) for row in rows if row["state"] in _CLOSED_STATES),
+            arrivals=self._count_arrivals(socket),
+            unrelated=frozenset(
+                f"{port} {row['peer']}"
+                for (namespace, port), other_rows in self.connections.items()
+                if namespace == socket.namespace and port != socket.listener.port
+                for row in other_rows
+            ),
+        )
+
+    def _list_unix_clients(self, socket: _Socket) -> frozenset[str]:
+        listing = self.snapshot.facts(sockets.PROBE.name)
+        holders = listing.holders if isinstance(listing, sockets.SocketListing) else ()
+        peers = (peer for holder in holders if holder.place == socket.place for peer in holder.peers)
+        return frozenset(peer.peer for peer in peers if peer.service == socket.local) - {sockets.NO_PEER}
+
+    def _count_arrivals(self, socket: _Socket) -> int | None:
+        """Logins and local connections leave sockets behind, so they can be subtracted. Other clients may not."""
+        protocol = socket.listener.protocol
+        is_shared = any(
+            (other.namespace, other.listener.protocol) == (socket.namespace, protocol)
+            and not (protocol == "tcp" and (other.listener.is_loopback or other.process in SSH_SERVERS))
+            for other in self.other_sockets
+        )
+        counters = self.snapshot.facts("tcp_ext")
+        if is_shared or not isinstance(counters, TcpExtFacts):
+            return None
+        for netns, namespace in self.netns.namespaces.items():
+            if namespace.label == socket.namespace and netns in counters.namespaces:
+                return sum(counters.namespaces[netns].value.get(name, 0) for name in _ARRIVAL_COUNTERS[protocol])
+        return None

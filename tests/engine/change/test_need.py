@@ -1,0 +1,175 @@
+"""A proposed fix runs only while its cause remains, and a later run that shows the recovery closes it."""
+
+from datetime import timedelta
+from types import SimpleNamespace
+from unittest.mock import AsyncMock
+
+import pytest
+
+from bot.core.change.approval import ChangeState
+from bot.core.change.change_request import DirectChangeRequest
+from bot.core.path.answer import PathStatus
+from bot.core.path.question import parse_question
+from bot.core.report.request import RunRequest
+from bot.core.status.change import Phase, find_phase
+from bot.core.timestamps import format_timestamp
+from bot.engine.change.need import check_need
+from bot.engine.change.recovery import close_after_diagnosis, close_after_path
+from bot.engine.diagnosis.observe import diagnose_host
+from bot.engine.diagnosis.run import PlannedRun
+from bot.engine.ports import value_kinds
+from tests.engine.change.service_host import RestartHarness
+from tests.fakes.approval import ALICE, BOB, make_slack_account
+from tests.fakes.changes import CONNECTION_FAILURE, NODE, PLAYBOOK, REQUESTER, ChangeHarness, load_values_playbook
+
+INTERMITTENT = f"{PLAYBOOK}    intermittent: true\n"
+CONDITIONAL = PLAYBOOK.replace(
+    "      - action: value.set", '      - when: v.served == "old"\n        action: value.set'
+)
+
+
+def stay_broken(_harness):
+    pass
+
+
+def recover(harness):
+    harness.served.write_text("new")
+
+
+def fix_manually(harness):
+    recover(harness)
+    harness.host.value.write_text("new")
+
+
+def break_differently(harness):
+    harness.served.write_text("other")
+
+
+def deny_reading(harness):
+    harness.visit_result = harness.unreadable_snapshot
+
+
+def disconnect(harness):
+    harness.visit_result = lambda: CONNECTION_FAILURE
+
+
+def create_harness(root, playbook=PLAYBOOK):
+    harness = ChangeHarness(root)
+    harness.follows = False
+    harness.playbook = load_values_playbook(playbook, harness.actions)
+    return harness
+
+
+async def read_phase(harness, change_id):
+    return find_phase(await harness.record(change_id), harness.clock.now())
+
+
+async def diagnose_again(harness, *, params=None, playbooks=None, seconds_ago=0):
+    playbooks = (harness.playbook,) if playbooks is None else playbooks
+    started = harness.clock.now() - timedelta(seconds=seconds_ago)
+    plan = PlannedRun("r2", RunRequest(REQUESTER, NODE.name, (), params or {}), (NODE,), playbooks, started)
+    await close_after_diagnosis(harness.bot(), plan, [diagnose_host(NODE, harness.visit_result(), playbooks, {})])
+
+
+CASES = {
+    "the problem remains": (PLAYBOOK, stay_broken, None, Phase.PENDING),
+    "it has recovered": (PLAYBOOK, recover, Phase.UNNEEDED, Phase.UNNEEDED),
+    "it is between two bursts": (INTERMITTENT, recover, None, Phase.PENDING),
+    "the limit was raised manually": (INTERMITTENT, fix_manually, Phase.STALE, Phase.STALE),
+    "it needs another fix now": (CONDITIONAL, break_differently, Phase.STALE, Phase.PENDING),
+    "its check is unknown": (PLAYBOOK, deny_reading, Phase.WAITING, Phase.PENDING),
+    "the host is not read": (PLAYBOOK, disconnect, Phase.WAITING, Phase.PENDING),
+}
+"""The playbook, what happens after the proposal, the phase unless the fix runs, and the phase after a diagnosis."""
+
+
+@pytest.mark.parametrize("case", CASES)
+async def test_an_approved_fix_runs_only_while_its_cause_remains(tmp_path, case):
+    playbook, event, phase, _ = CASES[case]
+    harness = create_harness(tmp_path, playbook)
+    change_id = await harness.propose_and_approve()
+    event(harness)
+    await harness.bot().apply_one(change_id)
+    assert ("apply" in harness.shell.sent) == ("IntentWritten" in harness.event_kinds()) == (phase is None)
+    assert phase in (None, await read_phase(harness, change_id))
+
+
+@pytest.mark.parametrize("case", CASES)
+async def test_a_diagnosis_closes_a_fix_only_if_it_shows_the_recovery(tmp_path, case):
+    playbook, event, _, phase = CASES[case]
+    harness = create_harness(tmp_path, playbook)
+    change_id = (await harness.propose()).change
+    event(harness)
+    await diagnose_again(harness)
+    assert await read_phase(harness, change_id) is phase
+
+
+@pytest.mark.parametrize("run", [{"params": {"port": "81"}}, {"playbooks": ()}, {"seconds_ago": 60}])
+async def test_a_run_that_could_not_find_the_problem_closes_nothing(tmp_path, run):
+    harness = create_harness(tmp_path)
+    change_id = (await harness.propose()).change
+    recover(harness)
+    await diagnose_again(harness, **run)
+    assert await read_phase(harness, change_id) is Phase.PENDING
+
+
+async def test_one_sample_without_the_finding_does_not_drop_an_approved_fix(tmp_path):
+    harness = create_harness(tmp_path)
+    record = await harness.record(await harness.propose_and_approve())
+    broken = harness.snapshot()
+    recover(harness)
+    harness.visit_result = iter([harness.snapshot(), broken]).__next__
+    assert (await check_need(harness.bot(), NODE, record)).cause.name == "PRESENT"
+
+
+async def test_a_direct_request_runs_although_its_finding_is_gone(tmp_path):
+    harness = create_harness(tmp_path)
+    request = DirectChangeRequest(NODE.name, "value.set", {"value": "new"}, "INC-1")
+    change = (await harness.bot().request_change(request, make_slack_account(ALICE), "r1")).change
+    assert change.finding == "value-wrong"
+    recover(harness)
+    await diagnose_again(harness)
+    await harness.vote(change.id, BOB)
+    assert (await harness.bot().apply_one(change.id)).state is ChangeState.DONE
+
+
+async def propose_for_path(harness):
+    path = {"from": "web-1", "to": "node-3:80", "protocol": "tcp", "attempts": 2}
+    await harness.store.put_value(value_kinds.RUN, "r1", {"path": path})
+    return await harness.record((await harness.propose()).change)
+
+
+def build_path_report(harness, status, findings=()):
+    hops = [SimpleNamespace(host=NODE.name, details=findings)]
+    run = {"run": "r2", "started": format_timestamp(harness.clock.now())}
+    return SimpleNamespace(status=PathStatus(status), hops=hops, parts=None, summary=status, is_diagnosed=True, **run)
+
+
+@pytest.mark.parametrize(
+    ("is_restart", "is_intermittent", "status", "has_finding", "cause"),
+    [
+        (True, False, "broken", True, "PRESENT"),
+        (True, False, "broken", False, "CHANGED"),
+        (True, False, "unknown", False, "UNKNOWN"),
+        (True, True, "ok", False, "GONE"),
+        (False, False, "ok", False, "GONE"),
+        (False, True, "ok", False, "PRESENT"),
+        (False, False, "broken", False, "PRESENT"),
+    ],
+)
+async def test_the_fix_of_a_path_repeats_its_test(tmp_path, *, is_restart, is_intermittent, status, has_finding, cause):
+    playbook = create_harness(tmp_path / "playbook", INTERMITTENT if is_intermittent else PLAYBOOK).playbook
+    harness = RestartHarness(tmp_path) if is_restart else ChangeHarness(tmp_path)
+    harness.playbook = playbook
+    record = await propose_for_path(harness)
+    report = build_path_report(harness, status, [harness.finding] if has_finding else [])
+    bot = harness.bot(paths=SimpleNamespace(trace=AsyncMock(return_value=report)))
+    assert (await check_need(bot, NODE, record)).cause.name == cause
+
+
+@pytest.mark.parametrize(("source", "phase"), [("web-1", Phase.UNNEEDED), ("web-2", Phase.PENDING)])
+async def test_a_path_that_works_closes_only_its_own_fix(tmp_path, source, phase):
+    harness = create_harness(tmp_path)
+    record = await propose_for_path(harness)
+    await close_after_path(harness.bot(), parse_question(source, "node-3:80"), build_path_report(harness, "ok"))
+    assert await read_phase(harness, record.change.id) is phase
