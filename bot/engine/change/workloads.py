@@ -24,7 +24,7 @@ from bot.probes._listings import connections, queues, sockets
 from bot.probes._listings.rows import RowListing
 from bot.probes.container_details.facts import ContainerDetailsFacts
 from bot.probes.container_engine.facts import ContainerEngineFacts
-from bot.probes.left_open.facts import _PORT_RESERVERS as PORT_RESERVERS
+from bot.probes.left_open.facts import PORT_RESERVERS
 from bot.probes.netns import NetnsFacts
 from bot.probes.tcp_ext import TcpExtFacts
 from bot.probes.units import UnitsFacts, find_socket_unit

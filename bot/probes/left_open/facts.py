@@ -10,7 +10,7 @@ from bot.core.visit.units import Seconds
 from bot.probes._shared.limit_settings import name_accept_limit
 from bot.probes._shared.workload import InProcess
 
-_PORT_RESERVERS = frozenset({"conmon", "crio", "dockerd", "kube-proxy"})
+PORT_RESERVERS = frozenset({"conmon", "crio", "dockerd", "kube-proxy"})
 """They bind a published port so that nobody else can, and never serve it. Clients arrive only if NAT is missing."""
 _MIN_CONNECTIONS = 3
 _MIN_BYTES = 4_096
@@ -121,7 +121,7 @@ class StalledQueue(InProcess):
         """Whether someone depends on this queue. False for leftover data, for flow control as in a proxy with a slow
         peer, for a listener whose server is busy with its open connections or out of descriptors, and for a port that
         a container runtime only reserves."""
-        if self.process in _PORT_RESERVERS and self.kind in ("tcp-listener", "udp") and not self.accepted:
+        if self.process in PORT_RESERVERS and self.kind in ("tcp-listener", "udp") and not self.accepted:
             return False
         if self.kind.endswith("listener"):
             return not self.serving and self.obstacle != "descriptors"
