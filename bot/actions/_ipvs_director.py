@@ -61,6 +61,6 @@ def add_director_role(plan: Plan, director: Director) -> Plan:
     return plan.model_copy(
         update={
             "impact": f"{state}, so this moves no clients until it takes over; {plan.impact}",
-            "does": f"{state}. Clients follow the table of the active director.",
+            "does": f"Clients follow the table of the active director, and {state}.",
         }
     )

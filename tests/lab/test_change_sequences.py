@@ -51,6 +51,8 @@ class Edit:
     new_values: set[str | None]
     """None stands for a removed server."""
     reverts: "AppliedChange | None" = None
+    needs_server: bool = False
+    """Whether it is a rollback that returns a server to service, which was running when it was requested."""
 
 
 @dataclass
@@ -166,7 +168,8 @@ class Scenario:
             self.applied.remove(change)
             return None
         print(f"{record.change.id} is requested, to roll back {change.id}")
-        self.pending[record.change.id] = Edit(change.item, {change.old_value}, change)
+        needs_server = change.item in self.running_servers and change.old_value != "0"
+        self.pending[record.change.id] = Edit(change.item, {change.old_value}, change, needs_server)
         return record.change.id
 
     async def approve(self, change_id=None):
@@ -174,7 +177,8 @@ class Scenario:
         edit = self.pending.pop(change_id)
         was_working = await self.is_service_working()
         old_value = self.state.get(edit.item)
-        must_succeed = edit.reverts is not None and not edit.reverts.is_altered
+        has_server_died = edit.needs_server and edit.item not in self.running_servers
+        must_succeed = edit.reverts is not None and not edit.reverts.is_altered and not has_server_died
         for approver in (BOB, CAROL):
             await self.netdiag.app.operations.approve(change_id, AccountStatus(approver))
         record = await self.netdiag.app.change_service.wait_until_settled(change_id)
@@ -186,6 +190,7 @@ class Scenario:
             assert not must_succeed, "the rollback did not succeed, although nobody has altered its item"
             assert changed_items == set()
             return
+        assert not has_server_died, "the rollback sends clients to a server that has died since its card"
         assert changed_items == {edit.item}
         assert self.state.get(edit.item) in edit.new_values
         if edit.reverts is None:

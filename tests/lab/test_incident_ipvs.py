@@ -483,8 +483,7 @@ async def test_requested_sysctl_is_applied_to_two_hosts_and_rolled_back(ipvs_lab
     record = await netdiag.app.change_service.wait_until_settled(change_id)
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.NOT_MEASURED), record
     assert [await ipvs_lab.sh(host, read_command) for host in hosts] == ["30", "30"]
-    for change in (*(other.change for other in record.change.others), change_id):
-        assert await roll_back(netdiag, change)
+    assert await roll_back(netdiag, change_id)
     assert [await ipvs_lab.sh(host, read_command) for host in hosts] == values_before
 
 

@@ -1,6 +1,7 @@
 """The case files of the actions, and the snapshots of hosts that they describe."""
 
 import re
+from collections.abc import Sequence
 from datetime import UTC, datetime
 from functools import cache
 from pathlib import Path
@@ -17,7 +18,7 @@ from bot.probes.container_engine.facts import ContainerEngineFacts
 from bot.probes.endpoints import EndpointsFacts
 from bot.probes.forwarding import ForwardingFacts, Router
 from bot.probes.identity import IdentityFacts
-from bot.probes.ipvs.facts import IpvsFacts, RealServer, Table
+from bot.probes.ipvs.facts import IpvsFacts, RealServer, Service, Table
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance
 from bot.probes.links import Link, LinksFacts
 from bot.probes.logins import LoginsFacts
@@ -215,7 +216,7 @@ def table(owner: str, **overrides: Any) -> Table:
     return Table(**{**defaults, **overrides})
 
 
-def make_ipvs_facts(owner: str, **overrides: Any) -> IpvsFacts:
+def make_ipvs_facts(owner: str, services: Sequence[dict[str, Any]] = (), **overrides: Any) -> IpvsFacts:
     tables = {
         "4026531840": table(owner, **overrides),
         "4026532414": table("", tcp=None, tcpfin=None, udp=None, unread="ipvsadm: not found"),
@@ -223,7 +224,7 @@ def make_ipvs_facts(owner: str, **overrides: Any) -> IpvsFacts:
     return IpvsFacts(
         loaded=True,
         tables=tables,
-        services=[],
+        services=[make_blank_facts(Service, **fields) for fields in services],
         real_servers=SERVERS,
         suspects=[],
         drained=[],
@@ -330,7 +331,7 @@ def make_snapshot(case: dict[str, Any]) -> Snapshot:
         "links": LINKS,
         "socket_fds": SOCKET_FDS_FACTS,
         "identity": make_blank_facts(IdentityFacts, uid=case.get("uid", 0)),
-        "ipvs": make_ipvs_facts(case.get("owner", ""), **case.get("table", {})),
+        "ipvs": make_ipvs_facts(case.get("owner", ""), case.get("services", ()), **case.get("table", {})),
         "endpoints": KUBERNETES,
         "rp_filter": RP_FILTER_FACTS,
         "forwarding": FORWARDING,
