@@ -13,16 +13,26 @@ findings:
     keywords: [process down, not running]
     each: expect.programs
     as: name
+    let:
+      switched_off: name in programs.switched_off
     # The kernel truncates a script's name to 15 characters.
     when: >-
       !programs.running.exists(p, p.container == "" && p.pod == "" && (p.name == name || p.unit == name
       || p.unit == name + ".service" || p.name.size() == 15 && name.startsWith(p.name)))
-    severity: critical
+    severity:
+      critical: "!switched_off"
+      else: warning
     scope: {program: name}
-    summary: "{name} is not running"
+    summary:
+      - when: switched_off
+        text: "{name} is not running, and its unit is {programs.switched_off[name]}"
+      - text: "{name} is not running"
     impact: "{name} is not running"
     resolved: "{name} is running again"
-    cause: No running process or service has this name.
+    cause:
+      - when: switched_off
+        text: Its unit is {programs.switched_off[name]}, probably on purpose, but `expect.programs` still lists it.
+      - text: No running process or service has this name.
     explanation: >-
       The inventory expects {name} to be running on this host, but no matching process or service was found. The program
       has exited, was never started, or runs under a different name.
@@ -33,7 +43,8 @@ findings:
     inspect:
       - run: ps -eo pid,user,comm | grep -F -- {name}
     fixes:
-      - steps:
+      - when: "!switched_off"
+        steps:
           - service.restart: {unit: "{name}"}
     manual_steps:
       - text: Check why the program stopped

@@ -19,7 +19,6 @@ def plan_start(manager: str, unit: UnitDetails) -> Plan | Refused:
     needs_reset = unit.state == "failed" and not unit.transient
     reset_steps = [("systemctl", "reset-failed", unit.name)] if needs_reset else []
     down_check, up_check = _check_down_and_up(manager, unit)
-    stopped_note = "" if unit.result else "; someone may have stopped it on purpose"
     return Plan(
         steps=(*reset_steps, build_manager_command(manager, unit.name, "restart")),
         precondition=(down_check,),
@@ -32,7 +31,7 @@ def plan_start(manager: str, unit: UnitDetails) -> Plan | Refused:
         title=f"start {strip_service_suffix(unit.name)}",
         done=f"{unit.name} started",
         does=f"It {_describe_state(unit)}.",
-        impact=f"the service starts with its current configuration{stopped_note}",
+        impact=f"the service starts with its current configuration{_warn_of_intent(unit)}",
         not_fixed="the reason why it stopped",
     )
 
@@ -51,7 +50,15 @@ def _explain_refusal(unit: UnitDetails) -> str | None:
     return None
 
 
+def _warn_of_intent(unit: UnitDetails) -> str:
+    if signs := unit.describe_stop():
+        return f"; it {signs}, so it may be down on purpose"
+    return "" if unit.result else "; someone may have stopped it on purpose"
+
+
 def _describe_state(unit: UnitDetails) -> str:
+    if unit.was_stopped:
+        return "was stopped"
     result_note = f" with result {unit.result}" if unit.result else ""
     if unit.waits_for_restart:
         return f"exited{result_note} and is waiting for its automatic restart"

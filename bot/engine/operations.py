@@ -52,6 +52,7 @@ from bot.engine.change.path_fixes import add_flow_proposals, add_proposals
 from bot.engine.change.recovery import close_after_diagnosis, close_after_path
 from bot.engine.change.service import ChangeService
 from bot.engine.compute import MAX_INLINE_ROWS, compute, is_large_visit
+from bot.engine.diagnosis.approved_changes import attribute_reports
 from bot.engine.diagnosis.compare import add_stored_events
 from bot.engine.diagnosis.early_verdict import EarlyVerdict
 from bot.engine.diagnosis.expected_paths import ExpectedPaths
@@ -186,6 +187,7 @@ class OperationsService:
         )
         # Fixes are proposed last, because a finding may turn out to be the symptom of a cause on another host.
         host_reports = exclude_expected_findings(plan, path_reader.link_causes(host_reports), silences, now)
+        host_reports = await attribute_reports(self.observer, plan, host_reports)
         early_verdict = EarlyVerdict(on_progress, any(host.transport is not Transport.REPLAY for host in plan.hosts))
         get_verdict = partial(build_report, plan, host_reports, self.clock.now())
         with early_verdict.report_if_slow(lambda: _wrap_verdict(get_verdict()), "preparing fixes"):

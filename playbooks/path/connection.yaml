@@ -60,7 +60,7 @@ findings:
         run: journalctl -u {d.target} -n 50
     explains: [path-not-listening]
     notes:
-      - A service that was stopped cleanly is not reported, because it may be down on purpose.
+      - A service that was stopped or is masked has not failed, even if it exited with status 143 on SIGTERM.
       - Without systemd, a service counts as failed if its process is gone and its pid file is still there.
     sources: [systemctl(1)]
 
@@ -70,6 +70,7 @@ findings:
     traits: {layer: connection, rank: symptom, consistent_with: [refused], assumes: [no-dnat], intent: downtime}
     let:
       service: '"flow_attempts" in flow_route.unread_probes ? "" : flow_attempts.compared.service'
+      stopped: flow_route.defects.filter(d, d.kind == "unit-stopped").map(d, d.target + " " + d.actual)
       ends_here: flow_route.forth.outcome == "local" && size(flow_route.servers) == 0 && !flow_route.virtual
       not_forwarded_in_ebpf: >-
         !flow_route.bypasses_firewall || flow_attempts.attempts.exists(a, a.outcome == "refused")
@@ -83,12 +84,16 @@ findings:
     summary:
       - when: service != ""
         text: is not listening on {flow_route.protocol} port {flow_route.port}, the targetPort of Service {service}
+      - when: size(stopped) > 0
+        text: "is not listening on {flow_route.protocol} port {flow_route.port}: {stopped[0]}"
       - when: could_forward
         text: is not listening on {flow_route.protocol} port {flow_route.port}, and no DNAT rule forwards it
       - text: is not listening on {flow_route.protocol} port {flow_route.port}
     impact: "connections to port {flow_route.port} are being refused"
     resolved: "port {flow_route.port} is accepting connections again"
     cause:
+      - when: size(stopped) > 0
+        text: "{stopped[0]}, so nothing is listening on port {flow_route.port}."
       - when: service == ""
         text: Nothing is listening on port {flow_route.port}.
       - text: Nothing is listening on port {flow_route.port}, the targetPort of Service {service}.
@@ -255,10 +260,15 @@ findings:
     summary:
       - when: d.expected == ""
         text: "cannot resolve {d.target}: the container {c.label} is {d.actual}"
+      - when: c.was_stopped
+        text: "is not serving port {d.target}: the container {c.label} is stopped, probably on purpose"
       - text: "is not serving port {d.target}: the container {c.label} is {d.actual}"
     impact: "{c.label} is unreachable"
     resolved: "{c.label} is reachable again"
-    cause: "The container {c.label} is {d.actual}."
+    cause:
+      - when: c.was_stopped
+        text: The container {c.label} was stopped, probably on purpose.
+      - text: "The container {c.label} is {d.actual}."
     explanation: The engine publishes a container's ports and resolves its name only while it is running.
     manual_steps:
       - text:

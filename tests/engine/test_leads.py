@@ -59,6 +59,7 @@ def test_failed_and_stopped_daemons_are_leads_but_finished_jobs_are_not() -> Non
     units = [
         stopped | {"name": "job.service", "service_type": "oneshot"},
         stopped | {"name": "nginx.service", "service_type": "forking"},
+        stopped | {"name": "old.service", "state": "failed", "was_stopped": True, "enabled": False},
         stopped | {"name": "app.service", "state": "failed", "result": "signal", "last_exit": "signal 9"},
     ]
     assert summarize(unit_states={"units": units}) == [
@@ -73,6 +74,7 @@ def test_failed_and_stopped_daemons_are_leads_but_finished_jobs_are_not() -> Non
         ({"exit_code": 137, "oom_killed": True}, ["Container db exited 30 s ago (exit code 137, OOM-killed)"]),
         ({"exit_code": 137, "stopped_manually": True}, []),
         ({"exit_code": 0}, []),
+        ({"exit_code": 143}, []),
     ],
 )
 def test_a_container_is_a_lead_if_it_crashed(fields: dict[str, Any], expected: list[str]) -> None:

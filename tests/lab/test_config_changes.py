@@ -8,6 +8,7 @@ import pytest_asyncio
 
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.change.change_request import DirectChangeRequest, NotProposed
+from bot.core.path.question import parse_question
 from bot.core.timeline.events import EventKind
 from bot.core.trends.config_changes import ConfigChange
 from netdiag_demo import Fleet
@@ -117,6 +118,23 @@ async def test_route_change_that_broke_a_client_is_reverted(here: LabApp) -> Non
         get_proposal(await here.diagnose(HOST), "connections-failing", "route.replace")
     )
     assert record.effect is Effect.RESOLVED, record.effect_note
+
+
+async def test_an_approved_link_down_gets_no_fix_but_a_manual_one_does(here: LabApp) -> None:
+    await sh(
+        here,
+        """ip link add vspare type veth peer name eth1 netns $(cat far.pid); ip link set vspare up
+        ip addr add 10.76.0.1/24 dev vspare; at far sh -c 'ip link set eth1 up; ip addr add 10.76.0.2/24 dev eth1'""",
+    )
+    question = parse_question(HOST, "10.76.0.2:80", attempts=1)
+    record = await request(here, "link.set", netns="host", dev="vspare", attribute="state", value="down")
+    report = await here.app.operations.trace_path(question, REQUESTER, lambda _: None)
+    assert (record.change.id in report.summary, report.proposals) == (True, ()), report.summary
+
+    await request(here, "link.set", netns="host", dev="vspare", attribute="state", value="up")
+    await sh(here, "ip link set vspare down")
+    report = await here.app.operations.trace_path(question, REQUESTER, lambda _: None)
+    assert [proposal.action for proposal in report.proposals] == ["link.set"], report.summary
 
 
 async def test_diff_lists_a_default_route_among_too_many_routes_and_says_what_it_skipped(here: LabApp) -> None:

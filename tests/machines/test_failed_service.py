@@ -28,3 +28,18 @@ def test_a_client_recovers_after_one_approval(machine: Machine, netdiag: Netdiag
     assert (result["state"], result["effect"]) == ("done", "resolved"), result
     assert machine.sh(f"systemctl is-active {unit}") == "active"
     assert client.run(request).status == 0
+
+
+def test_no_start_is_proposed_for_a_stopped_service_that_systemd_lists_as_failed(
+    machine: Machine, netdiag: Netdiag
+) -> None:
+    command = """sh -c 'trap "exit 143" TERM; gunicorn --bind :8124 wsgiref.simple_server:demo_app & wait'"""
+    unit = f"[Service]\nExecStart=/bin/{command}\n[Install]\nWantedBy=multi-user.target\n"
+    machine.write("/etc/systemd/system/billing.service", unit)
+    machine.sh("systemctl enable --now billing")
+    machine.wait_until("ss -Hltn sport = :8124 | grep .")
+    machine.sh("systemctl disable --now billing; systemctl is-failed billing")
+
+    report = netdiag.json("path", "web", f"{machine.address}:8124")
+    assert report["summary"].endswith("billing.service was stopped and is disabled"), report
+    assert netdiag.pending() == []

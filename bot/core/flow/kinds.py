@@ -46,6 +46,7 @@ class DefectKind(StrEnum):
     TARGET_CLOSED = "target-closed"
     TUNNEL = "tunnel"
     UNIT_FAILED = "unit-failed"
+    UNIT_STOPPED = "unit-stopped"
     UNRESOLVED = "unresolved"
     VRRP_CLOSED = "vrrp-closed"
     VRRP_CUT_OFF = "vrrp-cut-off"

@@ -6,13 +6,12 @@ from datetime import datetime, timedelta
 
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.legacy_text import read_sysctl_checks
+from bot.core.diagnosis.approved_changes import KEY_PARAMS_BY_KIND
 from bot.core.diagnosis.kernel_settings import is_same_value
 from bot.core.timestamps import parse_timestamp
 from bot.core.trends.config_changes import ConfigChange
 from bot.core.trends.history import KernelSetting
 
-_KEY_PARAMS_BY_KIND = {"sysctl": ("key",), "route": ("to",), "rule": ("priority",), "link": ("dev", "attribute")}
-"""The parameters of an action that form the key of the configuration entry that it changes."""
 REPORT_DURATION = timedelta(days=1)
 """How long a changed setting is reported after it was first seen."""
 
@@ -113,21 +112,22 @@ def attribute_netdiag_changes(
         params = record.change.with_
         kind = record.change.action.partition(".")[0]
         check = record.change.plan.verify[-1]
-        entry_key = " ".join(str(params.get(name)) for name in _KEY_PARAMS_BY_KIND.get(kind, ()))
+        entry_key = " ".join(str(params.get(name)) for name in KEY_PARAMS_BY_KIND.get(kind, ()))
         sent_at = record.intent_at or record.change.created
         for index, change in enumerate(changes):
             is_same_kind = change.kind.replace("offload", "link") == kind
             is_same_entry = change.namespace == check.namespace and f"{change.key} ".startswith(f"{entry_key} ")
             if is_same_kind and is_same_entry and change.at >= parse_timestamp(sent_at):
-                if _has_result(change, check.expect):
+                if has_result(change.kind, change.after, check.expect):
                     attributed_changes[index] = replace(change, by=record.change.id)
                 break
     return attributed_changes
 
 
-def _has_result(change: ConfigChange, expected_output: str) -> bool:
-    if change.kind == "rule":
-        return (change.after is None) == (expected_output == "0")
-    if change.kind == "route":
-        return set(expected_output.split()) <= {"unicast", *(change.after or "absent").split()}
-    return change.after == expected_output
+def has_result(kind: str, value: str | None, expected_output: str) -> bool:
+    """Whether a configuration entry is as a change's check expects it. `value` is None if there is no entry."""
+    if kind == "rule":
+        return (value is None) == (expected_output == "0")
+    if kind == "route":
+        return set(expected_output.split()) <= {"unicast", *(value or "absent").split()}
+    return value == expected_output

@@ -258,7 +258,7 @@ def _differing_setting_finding(
         SETTING_DIFFERS,
         host,
         title="Kernel setting differs from its peers",
-        severity=Severity.WARNING,
+        severity=Severity.INFO if applied_setting else Severity.WARNING,
         scope=_setting_scope(key),
         summary=(
             f"{name} in {namespace} is {host_value}; "

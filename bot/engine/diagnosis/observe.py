@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import Any, Protocol
 
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
@@ -138,6 +139,10 @@ class Observer:
 
             snapshot = await mark_withdrawn_servers(self.store, snapshot)
         snapshot = add_inventory(snapshot, host, self.expect, self.expect_at)
+        if "programs" in outcomes and host.transport is not Transport.REPLAY:
+            from bot.engine.diagnosis.disabled_programs import mark_disabled_programs  # noqa: PLC0415 - it loads probes
+
+            snapshot = await mark_disabled_programs(snapshot, partial(self.run_probe, host))
         if "http" in outcomes and not self.probes["http"].package and snapshot.expect.get("http"):
             from bot.engine.diagnosis.http_checks import HttpChecker  # noqa: PLC0415 - its probes are loaded on demand
 

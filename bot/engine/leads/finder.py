@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from bot.core.change.approval import ChangeState
 from bot.core.hosts.host import Host, HostFailure, Inventory, Transport
 from bot.core.path.answer import PathReport, PathStatus
 from bot.core.path.observed import CONNECTIONS_FAILING
@@ -23,6 +24,7 @@ from bot.engine.leads.causes import choose_minimums, find_explanation, is_partia
 from bot.engine.leads.edits import find_edit_leads
 from bot.engine.leads.failures import Failure, describe_trace, group_by_host, omit_unrelated
 from bot.engine.leads.listeners import find_neighbor_leads, list_servers, suggest_private_reads
+from bot.engine.leads.own_changes import add_approved_changes
 from bot.engine.leads.sysctls import choose_sysctl_probe, find_sysctl_leads
 from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
 from bot.engine.trends.config_history import load_changes
@@ -209,6 +211,9 @@ class LeadFinder:
             search = await self._visit(host, question)
         try:
             search.leads = await self._add_history(host.name, search.leads)
+            if question.failures:
+                records = await self.store.list(states=[ChangeState.DONE], host=host.name)
+                search.leads = add_approved_changes(search.leads, records, self.observer.clock.now())
         except StoreUnavailable:
             search.unread.append("recent changes and peers (the store is unavailable)")
         return search

@@ -35,10 +35,17 @@ def find_unit_leads(snapshot: Snapshot) -> Iterator[Lead]:
 def _describe_unit(unit: UnitState) -> tuple[str, Relevance] | None:
     age = _format_age(unit.seconds_ago)
     result = ", ".join(filter(None, (unit.result, unit.last_exit)))
+    if unit.state == "failed" and unit.is_down_on_purpose():
+        return (
+            (f"is enabled, but stopped{age}", Relevance.MEDIUM)
+            if unit.enabled
+            else (unit.describe_stop(), Relevance.LOW)
+        )
     if unit.state == "failed":
+        disabled_note = f", and is {unit.switched_off}" if unit.switched_off else ""
         is_recent_daemon = unit.service_type != "oneshot" and (unit.seconds_ago or 0) < DAY
         is_relevant = is_recent_daemon or any(word in unit.name.lower() for word in _NETWORK_UNIT_WORDS)
-        return f"failed{age} ({result})", Relevance.HIGH if is_relevant else Relevance.MEDIUM
+        return f"failed{age} ({result}){disabled_note}", Relevance.HIGH if is_relevant else Relevance.MEDIUM
     if unit.detail.startswith("auto-restart") and unit.result != "success":
         return f"is waiting to be restarted ({result})", Relevance.HIGH
     if unit.detail == STALE_PID_FILE:
@@ -76,14 +83,14 @@ def _describe_container(container: Container, now: float) -> tuple[str, Relevanc
         return f"is restarting{result}", Relevance.HIGH
     if container.state != "stopped" or seconds_ago is None:
         return None
-    text = f"{'was stopped' if container.stopped_manually else 'exited'}{_format_age(seconds_ago)}{result}"
+    text = f"{'was stopped' if container.was_stopped() else 'exited'}{_format_age(seconds_ago)}{result}"
     is_service = bool(container.service or container.ports) or container.restart_policy != "no"
     if container.has_crashed():
         if seconds_ago < DAY:
             return text, Relevance.HIGH
         return text, Relevance.MEDIUM if is_service else Relevance.LOW
     if is_service and seconds_ago < DAY:
-        return text, Relevance.MEDIUM if container.stopped_manually else Relevance.LOW
+        return text, Relevance.MEDIUM if container.was_stopped() else Relevance.LOW
     return None
 
 

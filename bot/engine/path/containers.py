@@ -105,7 +105,9 @@ def is_published_on(port: PublishedPort, address: str) -> bool:
 
 
 def describe_container(container: Container) -> FlowContainer:
-    return FlowContainer(**container.model_dump(include=set(FlowContainer.model_fields)))
+    return FlowContainer(
+        **container.model_dump(include=set(FlowContainer.model_fields)), was_stopped=container.was_stopped()
+    )
 
 
 def describe_missing_network(network: Network, client: Container) -> Mapping[str, str]:

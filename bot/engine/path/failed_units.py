@@ -1,4 +1,4 @@
-"""Finds the failed service that is meant to listen on a port that refuses connections."""
+"""Finds the failed or stopped service that is meant to listen on a port that refuses connections."""
 
 from collections.abc import Sequence
 
@@ -22,7 +22,7 @@ _DEFAULT_PORTS = {
 
 
 async def find_failed_unit(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[LocatedDefect]:
-    """Empty unless exactly one failed service fits. One that was stopped cleanly may be down on purpose."""
+    """Empty unless exactly one failed service fits. systemd also lists some as failed that were stopped on purpose."""
     cause = find_certain_cause(hops)
     if cause is None or cause.id != PathFindingId.NOT_LISTENING:
         return []
@@ -41,9 +41,12 @@ async def find_failed_unit(inspector: HopInspector, hops: Sequence[InspectedHop]
     )
     matches = [unit for unit in failed_units if unit.name in sources]
     matches = matches or [unit for unit in failed_units if _find_default_port(unit) == flow.port]
+    matches = [unit for unit in matches if not unit.is_down_on_purpose()] or matches
     if len(matches) != 1:
         return []
     (unit,) = matches
+    if unit.is_down_on_purpose():
+        return [(hop.namespace, Defect(kind=DefectKind.UNIT_STOPPED, target=unit.name, actual=unit.describe_stop()))]
     defect = Defect(
         kind=DefectKind.UNIT_FAILED,
         target=unit.name,

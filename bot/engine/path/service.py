@@ -22,6 +22,7 @@ from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.probe import Unknown
 from bot.engine.address_cache import AddressCache
+from bot.engine.diagnosis.approved_changes import attribute_path
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import new_run_id
 from bot.engine.leads.causes import find_explanation
@@ -193,6 +194,7 @@ class PathService:
         )
         if question.with_diagnosis and not lookup.hops:
             report = await add_host_diagnoses(inspector, report)
+        report = await attribute_path(inspector.observer, inspector.hosts, report)
         report = add_next_steps(report, question, hops, self.inventory.hosts)
         report = await _add_connection_leads(inspector, search, question, report, client=path.steps[0], hops=hops)
         return report.model_copy(update={"seconds": round((self.clock.now() - started).total_seconds(), 3)})

@@ -96,6 +96,8 @@ def _describe_unit(unit: UnitState, *, with_age: bool) -> Row:
         details.append(f"{format_duration(unit.seconds_ago)} ago")
     elif with_age and unit.seconds_ago is not None:
         details.append(f"for {format_duration(unit.seconds_ago)}")
+    if unit.state == "failed":
+        details.append(unit.describe_stop())
     if unit.restarts:
         details.append(format_count(unit.restarts, "restart"))
     state = unit.state if unit.detail == unit.state else f"{unit.state} {unit.detail}"
@@ -114,7 +116,7 @@ def _describe_container(container: Container) -> Row:
     state: str = container.state
     description = state
     if container.state == "stopped":
-        state = "failed" if container.exit_code and not container.stopped_manually else "exited"
+        state = "failed" if container.has_crashed() else "exited"
         description = "exited" if container.exit_code is None else f"exited with status {container.exit_code}"
     return {
         "kind": "container",

@@ -30,6 +30,7 @@ from bot.core.trends.outlook import MovedMeasure
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.offers import propose_offers
 from bot.engine.change.service import ChangeService
+from bot.engine.diagnosis.approved_changes import attribute_reports
 from bot.engine.diagnosis.run import PlannedRun, build_report
 from bot.engine.faults.history import REOPEN_WINDOW, FaultHistory, changed_faults, exclude_expected_findings
 from bot.engine.ports.clock import Clock
@@ -67,6 +68,7 @@ class RunEvaluator:
         snapshots: Mapping[str, Snapshot],
     ) -> tuple[SweepRun | None, Report]:
         """Evaluate and store a run. Returns the run, or None if another process took it over, and its report."""
+        hosts = await attribute_reports(self.change_service.observer, plan, hosts)
         compared_at = self.clock.now()
         hosts, moved_measures = await self._add_trend_findings(sweep, plan, hosts, compared_at)
         async with self.fault_history.locked():  # taken this late because loading a fleet's history is slow

@@ -9,6 +9,7 @@ from bot.core.visit.probe import Facts, PartialFacts
 from bot.core.visit.units import Seconds
 
 EngineName = Literal["docker", "podman"]
+_SIGTERM_STATUS = 143
 _ORCHESTRATED_NAMES = {
     "Kubernetes": r"k8s_.+_[0-9]+",
     "Swarm": r".+\.[0-9a-z]+\.[0-9a-z]{25}",
@@ -123,8 +124,13 @@ class Container(DockerLayout, OfEngine):
     finished: Seconds[float | None] = None
     """When its last run ended, in Unix seconds by the host's clock; null if none has."""
 
+    def was_stopped(self) -> bool:
+        """Whether it is down after the engine's `stop`, or after a SIGTERM, which is how a unit stops it."""
+        exited_on_sigterm = self.exit_code == _SIGTERM_STATUS and not self.oom_killed
+        return self.state == "stopped" and bool(self.stopped_manually or exited_on_sigterm)
+
     def has_crashed(self) -> bool:
-        return self.state == "stopped" and bool(self.exit_code) and not self.stopped_manually
+        return self.state == "stopped" and bool(self.exit_code) and not self.was_stopped()
 
     def find_orchestrator(self) -> str:
         """The orchestrator that has named it, and would replace it if it stopped; empty if there is none."""

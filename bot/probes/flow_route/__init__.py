@@ -140,6 +140,8 @@ class FlowContainer(DockerLayout):
     """Its Compose service."""
     dns_servers: list[str] = Field(default_factory=list)
     """The DNS servers that it was given with `--dns` or `dns:`."""
+    was_stopped: bool = False
+    """Whether it is down after the engine's `stop` command or a SIGTERM."""
 
 
 class Defect(Facts):

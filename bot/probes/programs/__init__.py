@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping, Sequence
 
-from pydantic import computed_field
+from pydantic import Field, computed_field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Unknown
@@ -60,6 +60,8 @@ class ProgramsFacts(PartialFacts):
 
     running: list[Program]
     """Programs of the host itself first, then those in containers; at most 1000."""
+    switched_off: dict[str, str] = Field(default_factory=dict)
+    """For each missing program of `expect.programs` whose unit has not crashed: "disabled" or "masked", if it is."""
 
 
 GATHER = Gather(

@@ -14,11 +14,12 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Probe, Reading
 from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
+from bot.probes._shared.unit_stop import STOP_PROPERTIES, StoppableUnit, read_stop
 
 NAME = re.compile(r"[A-Za-z0-9:_.@][A-Za-z0-9:_.@\\-]{0,254}")
 
 
-class UnitDetails(Facts):
+class UnitDetails(StoppableUnit):
     """One service, whether or not it is running."""
 
     name: str
@@ -97,6 +98,7 @@ def _parse_unit(values: dict[str, str]) -> UnitDetails:
         software=sanitize_text(values.get("Software", ""), 20),
         untestable=sanitize_text(values.get("Untestable", ""), 20),
         persists={"yes": True, "no": False}.get(values.get("Persists", "")),
+        **read_stop(values),
     )
 
 
@@ -109,7 +111,9 @@ READ_PERSISTENCE = read_script(__name__, "read_persistence.sh")
 PROBE = Probe(
     name="unit_details",
     question="What does starting or restarting this service involve?",
-    script=SERVICE_FUNCTIONS + FIND_SERVER + read_script(__name__, "show.sh", READ_PERSISTENCE=READ_PERSISTENCE),
+    script=SERVICE_FUNCTIONS
+    + FIND_SERVER
+    + read_script(__name__, "show.sh", READ_PERSISTENCE=READ_PERSISTENCE, STOP_PROPERTIES=STOP_PROPERTIES),
     parse=parse,
     facts=UnitDetailsFacts,
     timeout=30.0,

@@ -5,7 +5,7 @@
 # Arguments: unit.
 show_unit() {
   systemctl --no-pager show -p Id -p LoadState -p ActiveState -p SubState -p Result -p Type -p RemainAfterExit \
-    -p Transient -p DefaultDependencies -p RefuseManualStart -p RefuseManualStop -- "$1"
+    -p Transient -p DefaultDependencies -p RefuseManualStart -p RefuseManualStop -p "$STOP_PROPERTIES" -- "$1"
 }
 
 # Prints the active units that those properties name.
@@ -58,7 +58,9 @@ show_init_script() {
 # Arguments: service.
 show_server() (
   set +f
-  find_server "$1" && [ -n "$software" ] || return 0
+  find_server "$1" || return 0
+  [ "${program##*/}" != systemd-memcached-wrapper ] || software=memcached # Debian's unit
+  [ -n "$software" ] || return 0
   printf 'Server=%s\nSoftware=%s\n' "$1" "$software"
   if [ "$software" != redis ]; then
     prepare_config_test || echo "Untestable=$obstacle"

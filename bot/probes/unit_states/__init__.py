@@ -3,10 +3,11 @@
 from collections.abc import Mapping, Sequence
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import Cost, Facts, JoinedFacts, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.probe import Cost, JoinedFacts, ParseError, PartialFacts, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._shared.text import parse_number
+from bot.probes._shared.unit_stop import STOP_PROPERTIES, StoppableUnit, read_stop
 from bot.probes.units import GATHER, UnitsFacts
 from bot.probes.units import PROBE as UNITS_PROBE
 
@@ -15,7 +16,7 @@ _KILLED_CODES = ("2", "3")
 """CLD_KILLED and CLD_DUMPED, with which ExecMainStatus is a signal."""
 
 
-class UnitState(Facts):
+class UnitState(StoppableUnit):
     """One service or socket unit. Without systemd, only its name, state and detail are known."""
 
     name: str
@@ -81,6 +82,7 @@ def _build_unit(values: Mapping[str, str], uptime: float) -> UnitState:
         enabled=values.get("UnitFileState") == "enabled",
         service_type=values.get("Type", ""),
         seconds_ago=round(max(uptime - changed_at, 0.0), 1) if changed_at else None,
+        **read_stop(values),
     )
 
 
@@ -97,7 +99,8 @@ def _convert_pid_files(services: UnitsFacts) -> UnitStatesFacts:
 PROBE = Probe(
     name="unit_states",
     question="Which services have failed or stopped?",
-    script=read_script(__name__, "list.sh", FIND_MANAGER=GATHER.extra_script) + UNITS_PROBE.script,
+    script=read_script(__name__, "list.sh", FIND_MANAGER=GATHER.extra_script, STOP_PROPERTIES=STOP_PROPERTIES)
+    + UNITS_PROBE.script,
     parse=parse,
     facts=UnitStatesFacts,
     cost=Cost.MODERATE,
