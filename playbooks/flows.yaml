@@ -80,7 +80,6 @@ findings:
           - flow.delete:
               service: "{f.service}"
               backend: "{f.backend}"
-            notes: The next datagram creates a new conntrack entry.
     manual_steps:
       - text: >-
           Delete the entry, so that the next datagram follows the current rules (requires the conntrack package, or
@@ -264,7 +263,6 @@ findings:
               netns: "{id}"
               key: net.netfilter.nf_conntrack_tcp_be_liberal
               value: "1"
-            notes: With this setting, only resets outside the TCP window are marked as invalid.
     manual_steps:
       - when: id in reset_senders
         text: Drop invalid packets before this host replies with a reset. For IPv6, use ip6tables

@@ -74,9 +74,6 @@ findings:
               netns: "{id}"
               key: net.ipv4.ip_forward
               value: "1"
-            notes: >-
-              To find the file that sets ip_forward to 0, run `grep -r ip_forward /etc/sysctl.conf /etc/sysctl.d
-              /usr/lib/sysctl.d`.
     manual_steps:
       - text: If the pods or containers need to reach other networks, enable forwarding
         run: "sysctl -w net.ipv4.ip_forward=1"

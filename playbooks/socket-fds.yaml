@@ -108,7 +108,7 @@ findings:
       - when: needs_restart && p.owner.restart != ""
         steps:
           - restart: "{p.owner}"
-            notes: This frees the leaked sockets.
+            notes: The sockets will build up again until the leak is fixed.
       - when: needs_restart && p.owner.restart == ""
         steps:
           # A container's PID 1 ignores SIGTERM unless it has a handler.
@@ -200,7 +200,7 @@ findings:
       - when: p.owner.restart != ""
         steps:
           - restart: "{p.owner}"
-            notes: This frees the leaked sockets.
+            notes: The sockets will build up again until the leak is fixed.
       - when: p.owner.restart == ""
         steps:
           # A container's PID 1 ignores SIGTERM unless it has a handler.
@@ -262,7 +262,7 @@ findings:
       - when: t.owner.restart != ""
         steps:
           - restart: "{t.owner}"
-            notes: This frees the descriptors. They will build up again until the leak is fixed.
+            notes: The descriptors will build up again until the leak is fixed.
     manual_steps:
       - text: Restart it, and report the leak to its developers
       - text: List its sockets

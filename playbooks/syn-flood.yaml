@@ -80,7 +80,6 @@ findings:
       - when: cookies == "0"
         steps:
           - sysctl.set: {netns: "{id}", key: net.ipv4.tcp_syncookies, value: "1"}
-            notes: With SYN cookies, clients can connect while the queue is full.
           - sysctl.set: {netns: "{id}", key: net.ipv4.tcp_max_syn_backlog, value: "{string(target)}"}
             when: syn_backlog < 65536
             approval: if-unresolved

@@ -81,7 +81,6 @@ findings:
       - when: (can_free || !mostly_unread) && new_max >= l.tcp_max + l.tcp_max / 8
         steps:
           - sysctl.set: {netns: host, key: net.ipv4.tcp_mem, value: "{new_max / 2} {new_max * 2 / 3} {new_max}"}
-            notes: The new limit is at most twice the old one, and at most a quarter of RAM.
     manual_steps:
       - when: "!slow_clients"
         text: List the connections with unread data (Recv-Q)
@@ -151,7 +150,6 @@ findings:
       - when: "!mostly_unread && new_max >= l.tcp_max + l.tcp_max / 8"
         steps:
           - sysctl.set: {netns: host, key: net.ipv4.tcp_mem, value: "{new_max / 2} {new_max * 2 / 3} {new_max}"}
-            notes: The new limit is at most twice the old one, and at most a quarter of RAM.
     manual_steps:
       - when: mostly_unread
         text: Unread data would fill a higher limit too. Test whether the largest users are still reading
@@ -361,7 +359,7 @@ findings:
     fixes:
       - steps:
           - sysctl.set: {netns: "{id}", key: net.ipv4.tcp_max_tw_buckets, value: "{string(2 * limit)}"}
-            notes: This takes effect immediately. It does not reduce the number of connections.
+            notes: This does not reduce the number of connections.
     notes:
       - Many sockets in TIME_WAIT are normal on a busy client or proxy, as long as they stay below the limit.
     sources:

@@ -77,11 +77,9 @@ findings:
       - when: q.kind == "tbf" && q.parent == "root"
         steps:
           - qdisc.reset: {netns: "{q.netns}", device: "{q.device}", how: default}
-            notes: "{q.device} can then send again, and its link stays up."
       - when: "!shaper && q.host"
         steps:
           - qdisc.reset: {netns: "{q.netns}", device: "{q.device}", how: flush}
-            notes: If the backlog returns, follow the manual steps.
     manual_steps:
       - when: has_classes
         text: Find the class whose rate is too low, and raise it with tc

@@ -171,6 +171,8 @@ def _build_plan(
 ) -> Plan:
     affected_containers = [container, *dependents]
     names = ", ".join(target.label for target in affected_containers)
+    keeps_network = container.network_mode in ("host", "container")
+    network_warning = "" if keeps_network else ", sysctls set at runtime are reset, and the IP address may change"
     return Plan(
         steps=tuple(
             (*_build_script_call(RESTART_SCRIPTS, target), str(WATCH_SECONDS)) for target in affected_containers
@@ -189,8 +191,7 @@ def _build_plan(
         title=f"restart {names}",
         done=f"{names} restarted",
         does=_describe_network(container),
-        impact=f"{'their' if dependents else 'its'} connections are closed",
-        not_fixed="a defect in the application, so the problem can return",
+        impact=f"{'their' if dependents else 'its'} connections are closed{network_warning}",
     )
 
 
@@ -243,7 +244,7 @@ def _describe_network(container: Container) -> str:
         return "The container starts again in the host's network namespace, which keeps its sysctls."
     if container.network_mode == "container":
         return "The container starts again in the network namespace that it shares with another one."
-    return "It gets a new network namespace: sysctls set at runtime are reset, and its IP address may change."
+    return "The container starts again in a new network namespace."
 
 
 def _declare_commands(variant: str, arguments: str, target: str) -> tuple[Command, Command]:

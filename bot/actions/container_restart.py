@@ -152,7 +152,6 @@ def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan
         done=f"{process.pod} ({process.container}) restarted",
         does="The container starts again in the same pod, which keeps its IP address and sysctls.",
         impact="its connections are closed, and it stays down unless the pod's restartPolicy is Always",
-        not_fixed="a defect in the application, so the problem can return",
     )
 
 

@@ -105,7 +105,6 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         told=(f"Sends SIGTERM to {process.process} (pid {pid}), and {wait_note}.",),
         readable=(tuple(readable),),
         impact="all its connections drop, and it stays down unless something starts it again",
-        not_fixed="a cause inside the application, such as a leak",
     )
 
 

@@ -34,7 +34,6 @@ from bot.probes.unit_details import UnitDetails, UnitDetailsFacts
 from bot.probes.units import SocketUnit, Unit, UnitsFacts
 
 _IMPACT = "the restart drops open connections and applies pending config changes"
-_NOT_FIXED = "a defect in the application, so the problem can return"
 
 WATCH_SECONDS = 5
 WATCH_SERVICE = (
@@ -111,7 +110,6 @@ def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
         done=f"{unit.name} restarted",
         does="It starts with new processes and sockets, and may briefly refuse connections.",
         impact=_IMPACT,
-        not_fixed=_NOT_FIXED,
     )
     adapted_plan = _adapt_to_service(restart_plan, unit)
     if restores_server and isinstance(adapted_plan, Plan):
@@ -189,7 +187,6 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
         does="The socket is closed and reopened.",
         side_effects=tuple(f"it also restarts {name}" for name in units_to_start if name != socket.name),
         impact=_IMPACT,
-        not_fixed=_NOT_FIXED,
     )
     return _adapt_to_service(restart_plan, running_services[0]) if running_services else restart_plan
 

@@ -88,7 +88,6 @@ class SysctlSet(NamespaceParams):
 
 
 TAKES_EFFECT_LATER: tuple[tuple[str, str], ...] = (
-    (SOMAXCONN, "servers that are already listening keep their current backlog until they are restarted"),
     ("net.core.[rw]mem_*", "open sockets keep their buffers"),
     ("net.ipv4.conf.default.*", "existing interfaces keep their own setting"),
     ("net.ipv4.conf.*.rp_filter", "a higher value on `all` or on the interface, which takes precedence"),

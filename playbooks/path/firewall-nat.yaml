@@ -91,7 +91,6 @@ findings:
           - flow.delete:
               service: "{flow_route.endpoint}"
               backend: "{backend}"
-            notes: The next datagram starts a new flow.
     manual_steps:
       - text: Delete the stale entry, so that the next packet follows the current rules
         run: conntrack -D -p udp --orig-src {t.source} --orig-dst {flow_route.to} --orig-port-dst {flow_route.port}
@@ -130,7 +129,6 @@ findings:
           - flow.delete:
               service: "{flow_route.endpoint}"
               backend: "{flow_route.endpoint}"
-            notes: The next datagram creates a new conntrack entry.
     manual_steps:
       - text: Delete the stale entry, so that the next datagram follows the current rules
         run: conntrack -D -p udp --orig-src {t.source} --orig-dst {flow_route.to} --orig-port-dst {flow_route.port}

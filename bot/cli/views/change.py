@@ -34,6 +34,7 @@ from bot.core.change.wording import (
     format_step,
     group_by_hosts,
     label_steps,
+    list_caveats,
     list_request_params,
 )
 from bot.core.durations import format_exact_duration
@@ -135,7 +136,8 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
     change = record.change
     hosts_label = sanitize_text(describe_change_hosts(change))
     parts: list[RenderableType] = [Text(f"{hosts_label}: {format_title(record)}", style="bold")]
-    parts += [indent_lines(Text(sanitize_text(text, 1_000))) for text in (describe_benefit(change), change.say) if text]
+    if benefit := describe_benefit(change):
+        parts.append(indent_lines(Text(sanitize_text(benefit, 1_000))))
     parts.append(Text(""))
     for hosts, commands in group_by_hosts(change, lambda outline: outline.commands):
         parts += _command_lines(f"runs on {sanitize_text(hosts, 4_000) or hosts_label}", commands)
@@ -153,8 +155,7 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
     )
     other_rows = (
         ("on failure", describe_failure(change)),
-        ("does not fix", _describe_hosts_with(change, lambda outline: outline.not_fixed)),
-        ("not persistent", _describe_hosts_with(change, lambda outline: outline.keep)),
+        *((label.lower(), _name_hosts(texts)) for label, texts in list_caveats(change)),
         ("verification", describe_verification(change)),
         ("rollout", describe_other_hosts(change)),
         ("skipped", describe_skipped_hosts(change)),
@@ -170,7 +171,11 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
 
 def _describe_hosts_with(change: Change, describe: Callable[[Outline], str]) -> list[str]:
     """One text for all hosts, or one for each group of hosts if they differ."""
-    return [f"{hosts}: {text}" if hosts else text for hosts, text in group_by_hosts(change, describe) if text]
+    return _name_hosts(group_by_hosts(change, describe))
+
+
+def _name_hosts(texts_by_hosts: Sequence[tuple[str, str]]) -> list[str]:
+    return [f"{hosts}: {text}" if hosts else text for hosts, text in texts_by_hosts if text]
 
 
 def _describe_follow_up(follow_up: FollowUp) -> str:

@@ -344,11 +344,12 @@ def proposal_lines(proposal: Proposal, approvers: str = "", *, verbose: bool = T
         yield indent_lines(Text.assemble(("no fix proposed  ", "yellow"), reason), 2)
         return
     yield indent_lines(Text.assemble(("fix  ", "bold cyan"), (sanitize_text(describe_fix(proposal), 400), "bold")), 2)
-    explanations = filter(None, (proposal.does, proposal.say) if verbose else ())
-    yield from (indent_lines(Text(sanitize_text(text, 1_000)), 4) for text in explanations)
+    if verbose and proposal.does:
+        yield indent_lines(Text(sanitize_text(proposal.does, 1_000)), 4)
     rollback_note = "can be rolled back" if proposal.reversible else "cannot be rolled back"
     details = (
         ("", f"{proposal.risk} risk: {proposal.impact}; {rollback_note}"),
+        ("note: ", proposal.notes or proposal.say),
         ("does not fix: ", proposal.not_fixed),
         ("not persistent: ", proposal.keep),
         ("then: ", "" if proposal.following else proposal.next_step),

@@ -118,9 +118,9 @@ class Plan(FrozenModel):
     summary: str
     """One line: "net.core.somaxconn 128 -> 4096 in shop (net:[4026532414])"."""
     impact: str
-    """What can go wrong, in one short line. This is the only warning on the approval card itself."""
+    """What can go wrong, in one short line."""
     not_fixed: str = ""
-    """What this does not fix, other than what `keep` says. Slack shows it under *Details*."""
+    """What this does not fix, other than what `keep` says. The card shows it, so leave out what is obvious."""
     takes: int = Field(default=0, ge=0, le=600)
     """Seconds that the steps may deliberately wait (to drain or to observe). The claim is extended by this much."""
     rests: int = Field(default=0, ge=0, le=600)

@@ -177,6 +177,24 @@ def describe_until_restart(change: Change) -> str:
     return " ".join(dict.fromkeys(step.plan.until_restart for step in steps if step.plan.until_restart))
 
 
+def describe_notes(change: Change) -> str:
+    """The playbook's notes on all steps, and what has to wait for a restart."""
+    notes = (*(step.say for step in list_steps(change)), describe_until_restart(change))
+    return join_sentences(*dict.fromkeys(notes))
+
+
+def list_caveats(change: Change) -> list[tuple[str, list[tuple[str, str]]]]:
+    """What could change an approver's decision, besides the risk. Every card shows all of it.
+
+    Each label has its text for each group of hosts. A text may be empty.
+    """
+    return [
+        ("Note", [("", describe_notes(change))]),
+        ("Caveat" if change.reverts else "Does not fix", group_by_hosts(change, lambda outline: outline.not_fixed)),
+        ("Not persistent", group_by_hosts(change, lambda outline: outline.keep)),
+    ]
+
+
 def describe_failure(change: Change) -> str:
     if not change.later:
         return ""

@@ -184,6 +184,8 @@ class Proposal(FrozenModel):
     """The required approvers, without the time limit: "1 of net-oncall"."""
     readable: tuple[str, ...] = Field(default=(), exclude_if=lambda lines: not lines)
     """`commands` as an operator would type them: "kill -TERM 812" for the script that terminates a process."""
+    notes: str = Field(default="", exclude_if=lambda notes: not notes)
+    """The notes to the approver on all its steps. `say` is that on the first."""
 
 
 class ProbeCoverage(FrozenModel):

@@ -390,6 +390,7 @@ def _proposal_of_change(change: Change, *, approval: str = "", refused: str | No
         steps=0 if is_single_step else change.steps,
         following=tuple(follow_up.title or follow_up.action for follow_up in list_expected_steps(change.then)),
         impact=wording.describe_impact(change),
+        notes=wording.describe_notes(change),
         not_fixed=plans[-1].not_fixed,
         keep=wording.describe_persistence(change),
         next_step=next_step_text,

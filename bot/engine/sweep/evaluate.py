@@ -68,9 +68,9 @@ class RunEvaluator:
         snapshots: Mapping[str, Snapshot],
     ) -> tuple[SweepRun | None, Report]:
         """Evaluate and store a run. Returns the run, or None if another process took it over, and its report."""
-        hosts = await attribute_reports(self.change_service.observer, plan, hosts)
         compared_at = self.clock.now()
         hosts, moved_measures = await self._add_trend_findings(sweep, plan, hosts, compared_at)
+        hosts = await attribute_reports(self.change_service.observer, plan, hosts)
         async with self.fault_history.locked():  # taken this late because loading a fleet's history is slow
             at = self.clock.now()
             silences = await self.fault_history.history.silences(now=at)

@@ -10,7 +10,7 @@ expect:
       evidence: {close_wait: 150, sockets: 151, established: 0, processes_alike: 1, unit: api}
       summary: "api[8] in host has 150 of its 151 sockets in CLOSE_WAIT"
       offers:
-        - {action: service.restart, with: {unit: api}, say: frees the leaked sockets}
+        - {action: service.restart, with: {unit: api}, say: will build up again}
     - id: tcp-socket-leak
       severity: warning
       scope: {process: crawler}

@@ -23,5 +23,5 @@ expect:
       summary: "Largest users: legacy-api[53129]"
       offers:
         - {action: process.terminate, with: {pid: 53129, start_time: 77}, say: in web/legacy-api}
-        - {action: sysctl.set, with: {netns: host, key: net.ipv4.tcp_mem, value: "42360 56480 84720"}, say: at most twice the old one}
+        - {action: sysctl.set, with: {netns: host, key: net.ipv4.tcp_mem, value: "42360 56480 84720"}}
     - {id: tcp-memory-pressure, explained_by: tcp-memory-exhausted, offers: []}

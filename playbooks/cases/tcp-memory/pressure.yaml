@@ -12,7 +12,7 @@ expect:
     - id: tcp-memory-pressure
       severity: warning
       summary: 30000 pages are in use
-      offers: [{action: sysctl.set, with: {value: "42360 56480 84720"}, say: at most twice the old one}]
+      offers: [{action: sysctl.set, with: {value: "42360 56480 84720"}}]
     - id: tcp-orphans
       severity: warning
       evidence: {orphans: 7000, orphans_allowed: 8192}

@@ -23,6 +23,6 @@ expect:
       evidence: {packets_waiting: 1000, sockets_adrift: 4200, driver: hv_netvsc, queues_stopped_by_driver: 1, kernel_known_to_miss_wakeups: true}
       cause: The driver stopped this queue
       offers:
-        - {action: qdisc.reset, with: {netns: "1", device: eth0, how: flush}, say: follow the manual steps}
+        - {action: qdisc.reset, with: {netns: "1", device: eth0, how: flush}}
     - {id: sockets-held-by-kernel, severity: critical, evidence: {sockets_held: 4167}, explained_by: tx-queue-stuck}
     - {id: driver-queue-stopped, severity: warning, evidence: {stopped_not_woken: 1}, explained_by: tx-queue-stuck}

@@ -12,7 +12,7 @@ expect:
       summary: "queue root (tbf)"
       cause: shaper is not releasing any packets
       offers:
-        - {action: qdisc.reset, with: {device: v0, how: default}, say: can then send again}
+        - {action: qdisc.reset, with: {device: v0, how: default}}
     - id: sockets-held-by-kernel
       severity: warning
       evidence: {in_tables: 0, used: 1485, sockets_held: 1485, detached_with_a_descriptor: 0}

@@ -188,6 +188,9 @@ cards:
       *Step 1 of 2: *shop drops about 500 connections a second.
       *Low risk: *no traffic is interrupted.
       *Rollback: *set 128 again; automatic on failure.
+      *Does not fix: *shop keeps 128 until it is reloaded, which is step 2; lost when the pod is replaced.
+      *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
+      *Then, with a separate approval: *service.reload.
       [Approve (Run this now? node-3: net.core.somaxconn 128 → 4096. Low risk: no traffic is interrupted. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from @U0BOB or @U0CAROL · expires 09:30 · requested by dave
   several steps with one approval:
@@ -201,6 +204,8 @@ cards:
       *Why: *shop drops about 500 connections a second.
       *Medium risk: *connections stay.
       *Rollback: *set 128 again, then reload shop; automatic on failure.
+      *Does not fix: *settings that the service only reads when it starts.
+      *Not persistent: *Set `net.core.somaxconn` in the pod's securityContext.
       [Approve (Approve this? node-3: net.core.somaxconn 128 → 4096, then reload shop. Medium risk: connections stay. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 2 approvals from @U0BOB and @U0CAROL, because service.reload cannot be rolled back, so it counts as high risk · expires 09:15 · requested by dave
   a restart stays after a rollback, and the card says why it needs two approvals:
@@ -226,6 +231,9 @@ cards:
       *Why: *shop drops about 500 connections a second.
       *Medium risk: *connections stay.
       *Rollback: *set 128 again, then reload shop.
+      *Does not fix: *settings that the service only reads when it starts.
+      *Not persistent: *Set `net.core.somaxconn` in the pod's securityContext.
+      *If a step fails: *earlier steps stay applied.
       [Approve (Approve this? node-3: net.core.somaxconn 128 → 4096, then reload shop. Medium risk: connections stay. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 2 approvals from net-oncall, because service.reload cannot be rolled back, so it counts as high risk · expires 09:15 · requested by dave
   one of two approved:
@@ -240,6 +248,8 @@ cards:
       *Why: *legacy-api is leaking sockets.
       *High risk: *every connection of legacy-api drops, and it does not answer until it is up again.
       *Rollback: *none.
+      *Note: *Tell the warehouse first, whose orders wait meanwhile.
+      *Does not fix: *legacy-api does not close finished connections, so they pile up again.
       [Approve (Run this now? node-4: net.core.somaxconn 128 → 4096. High risk: every connection of legacy-api drops, and it does not answer until it is up again. It cannot be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       *Approved by bob. *Needs 1 more approval from @U0CAROL · expires 09:15 · requested by dave
       bob: INC-4711
@@ -253,6 +263,8 @@ cards:
       *Why: *legacy-api is leaking sockets.
       *High risk: *every connection of legacy-api drops, and it does not answer until it is up again.
       *Rollback: *none.
+      *Note: *Tell the warehouse first, whose orders wait meanwhile.
+      *Does not fix: *legacy-api does not close finished connections, so they pile up again.
       [Approve (Approve this? node-4: net.core.somaxconn 128 → 4096. High risk: every connection of legacy-api drops, and it does not answer until it is up again. It cannot be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 2 approvals from @S0DUTY, because service.restart is high risk · expires 09:15 · requested by dave · @U0CAROL is on it
   long commands:
@@ -267,6 +279,7 @@ cards:
       *Why: *some clients of 198.18.0.220:6379 are refused.
       *Medium risk: *connections through the other server are not touched.
       *Rollback: *put the server back; automatic on failure.
+      *Does not fix: *a saved table that is loaded at boot brings it back.
       [Approve (Run this now? lb-1: net.core.somaxconn 128 → 4096. Medium risk: connections through the other server are not touched. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from @U0BOB, carol or @U0DAVE · expires 09:30 · requested by dave
   a revert:
@@ -303,6 +316,7 @@ cards:
       *Why: *some clients of 198.18.0.220:6379 are refused.
       *Medium risk: *connections through the other server are not touched.
       *Rollback: *put the server back; automatic on failure.
+      *Does not fix: *a saved table that is loaded at boot brings it back.
       [Approve (Run this now? lb-1: net.core.somaxconn 128 → 4096. Medium risk: connections through the other server are not touched. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from net-oncall · expires 09:30, on a day · requested by the nightly sweep (owner: dave)
   halted:
@@ -777,6 +791,8 @@ cards:
       *Why: *“INC-4711: ended connections fill the table”
       *Low risk: *no open connection is interrupted.
       *Rollback: *remember ended TCP connections longer again; automatic on failure.
+      *Does not fix: *lost after a reboot.
+      *Not persistent: *run this at each boot: ipvsadm --set 900 30 300.
       [Approve (Run this now? node-3: net.core.somaxconn 128 → 4096. Low risk: no open connection is interrupted. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from @U0BOB or @U0CAROL · expires 09:30 · requested by alice
 

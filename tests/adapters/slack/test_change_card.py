@@ -271,12 +271,13 @@ def test_the_confirmation_states_the_risk_however_long_the_impact_is(length: int
     assert re.search(r"Low risk: data is lost.* It can be rolled back\.$", approve["confirm"]["text"]["text"])
 
 
-def test_each_caveat_is_under_details_once_and_not_on_the_card() -> None:
+def test_each_caveat_is_on_the_card_and_under_details_once() -> None:
     change = make_change("queue").model_copy(update={"say": "Helps only with a longer backlog"})
     card = extract_text(build_change_card(make_record(change), "token", START).blocks)
     details = extract_text(build_change_summary(make_record(change), "token"))
-    for caveat in (change.say, change.plan.not_fixed, change.plan.keep, "unreachable for 20 s"):
-        assert (card.count(caveat), details.count(caveat)) == (0, 1), caveat
+    for caveat in (change.say, change.plan.not_fixed, change.plan.keep):
+        assert (card.count(caveat), details.count(caveat)) == (1, 1), caveat
+    assert details.count("unreachable for 20 s") == 1
 
 
 @pytest.mark.parametrize("effect", [None, Effect.NOT_MEASURED, Effect.RESOLVED, Effect.PERSISTS, Effect.UNKNOWN])
@@ -299,3 +300,13 @@ def test_a_rollback_that_would_be_refused_is_not_offered() -> None:
 def test_a_card_says_why_it_needs_approval_again() -> None:
     record = make_record(lost_approval="bob is deactivated")
     assert "bob is deactivated" in extract_text(build_change_card(record, "token", START).blocks)
+
+
+def test_the_caveats_of_every_step_are_on_the_card() -> None:
+    first = make_plan().model_copy(update={"keep": "/etc/sysctl.d/90-small.conf:1 sets 4096 at boot."})
+    last = make_plan().model_copy(update={"not_fixed": "the leak"})
+    step = LaterStep(change="c2", action="service.restart", with_={}, plan=last, say="It may stall again.")
+    change = build_change(plan=first, say="This only buys time.", later=(step,))
+    text = extract_text(build_change_card(make_record(change), "token", START).body())
+    for caveat in (first.keep, last.not_fixed, change.say, step.say):
+        assert caveat in text

@@ -1,6 +1,6 @@
-"""Builds the text of a card that is waiting for approval: commands, reason, risk and rollback. No I/O.
+"""Builds the text of a card that is waiting for approval: commands, reason, risk, rollback and caveats. No I/O.
 
-The title and *Approve* must fit on one phone screen, so every other caveat belongs in `change_summary`.
+The title and *Approve* must fit on one phone screen, so explanations and checks belong in `change_summary`.
 """
 
 from collections.abc import Iterator, Sequence
@@ -27,16 +27,17 @@ from bot.adapters.slack.views.change_details import TEXT_LIMIT
 from bot.adapters.slack.views.change_summary import labeled_host_lines
 from bot.core.change.approval import ChangeRecord, explain_lost_approval
 from bot.core.change.approvers import Approver
-from bot.core.change.change import Change
+from bot.core.change.change import Change, list_expected_steps
 from bot.core.change.sequence import is_disruptive, list_irreversible_steps, overall_risk
 from bot.core.change.wording import (
     describe_change_hosts,
+    describe_failure,
     describe_other_hosts,
     describe_skipped_hosts,
     describe_steps,
-    describe_until_restart,
     format_step,
     group_by_hosts,
+    list_caveats,
     list_hosts,
 )
 from bot.core.text import format_count, sanitize_text
@@ -132,7 +133,10 @@ def _list_paragraphs(record: ChangeRecord) -> Iterator[tuple[str, Sequence[tuple
         yield "Script", [("", change.plan.does)]
     yield f"{overall_risk(change).capitalize()} risk", group_by_hosts(change, lambda outline: outline.impact)
     yield "Rollback", group_by_hosts(change, lambda outline: _describe_rollback(change, outline.rollback))
-    yield "Note", [("", describe_until_restart(change))]
+    yield from list_caveats(change)
+    next_titles = (step.title or step.action for step in list_expected_steps(change.then))
+    yield "Then, with a separate approval", [("", ", then ".join(next_titles))]
+    yield "If a step fails", [("", describe_failure(change) if change.keeps else "")]
     if is_disruptive(change) or describe_change_hosts(change) != ", ".join(list_hosts(change)):
         yield "Hosts", [("", describe_other_hosts(change))]
     yield "Skipped", [("", describe_skipped_hosts(change))]

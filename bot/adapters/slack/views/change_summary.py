@@ -30,7 +30,7 @@ from bot.core.change.wording import (
     describe_skipped_hosts,
     describe_undo,
     describe_verification,
-    group_by_hosts,
+    list_caveats,
 )
 from bot.core.text import format_count
 
@@ -65,8 +65,8 @@ def labeled_host_lines(name: str, texts_by_hosts: Sequence[tuple[str, str]]) -> 
 
 def _list_caveats(change: Change) -> Iterator[Element]:
     follow_ups = ", then ".join(step.title or step.action for step in follow_chain(change.then))
-    yield from labeled_host_lines("Does not fix", group_by_hosts(change, lambda outline: outline.not_fixed))
-    yield from labeled_host_lines("Not persistent", group_by_hosts(change, lambda outline: outline.keep))
+    for label, texts in list_caveats(change):
+        yield from labeled_host_lines(label, texts)
     yield from _labeled_lines("Order", describe_other_hosts(change))
     yield from _labeled_lines("Skipped", describe_skipped_hosts(change))
     yield from _labeled_lines("Automatic rollback", _describe_rollback_trigger(change))
@@ -86,8 +86,8 @@ def _describe_rollback_trigger(change: Change) -> str:
 
 def _describe_step(step: Change, full_change: Change) -> Iterator[Element]:
     plan = step.plan
-    if explanation := " ".join(end_sentence(text) for text in (plan.does, step.say) if text):
-        yield text_line(text_run(explanation, max_length=2 * TEXT_LIMIT))
+    if plan.does:
+        yield text_line(text_run(end_sentence(plan.does), max_length=2 * TEXT_LIMIT))
     yield from _describe_commands(plan.shown_steps, plan.told)
     yield bullet_list(_list_safeguards(step, full_change))
 

@@ -10,14 +10,13 @@ plan:
   inverse: []
 card: |
   restart vpn, api
-  It gets a new network namespace: sysctls set at runtime are reset, and its IP address may change. A config test is not possible, because the server runs in a container.
+  The container starts again in a new network namespace. A config test is not possible, because the server runs in a container.
   - Change: restart Docker containers vpn, api
   - Does: Runs `docker restart vpn`.
   - Does: Runs `docker restart api`. It uses the network namespace of vpn.
   - Runs: docker restart vpn
   - Runs: docker restart api
   - Risk: high
-  - Impact: their connections are closed (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
+  - Impact: their connections are closed, sysctls set at runtime are reset, and the IP address may change (configuration not tested)
   - Result: vpn, api restarted
   There is no undo.

@@ -9,12 +9,11 @@ plan:
   inverse: []
 card: |
   restart web
-  It gets a new network namespace: sysctls set at runtime are reset, and its IP address may change. A config test is not possible, because the server runs in a container.
+  The container starts again in a new network namespace. A config test is not possible, because the server runs in a container.
   - Change: restart Docker container web
   - Does: Runs `docker restart web`.
   - Runs: docker restart web
   - Risk: high
-  - Impact: a systemd unit that runs it may remove it, which this host's old gate cannot check; its connections are closed (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
+  - Impact: a systemd unit that runs it may remove it, which this host's old gate cannot check; its connections are closed, sysctls set at runtime are reset, and the IP address may change (configuration not tested)
   - Result: web restarted
   There is no undo.

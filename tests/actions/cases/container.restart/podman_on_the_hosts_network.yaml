@@ -15,6 +15,5 @@ card: |
   - Runs: podman restart web
   - Risk: high
   - Impact: its connections are closed (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
   - Result: web restarted
   There is no undo.

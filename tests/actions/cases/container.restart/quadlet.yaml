@@ -15,12 +15,11 @@ plan:
   inverse: []
 card: |
   restart web
-  It gets a new network namespace: sysctls set at runtime are reset, and its IP address may change. A config test is not possible, because the server runs in a container.
+  The container starts again in a new network namespace. A config test is not possible, because the server runs in a container.
   - Change: restart Podman container web
   - Does: Runs `systemctl restart web.service`.
   - Runs: systemctl restart web.service
   - Risk: high
-  - Impact: systemd also restarts shop.service; Redis loses all its data unless it saves it to a persistent volume; the unit may recreate container web; its connections are closed (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
+  - Impact: systemd also restarts shop.service; Redis loses all its data unless it saves it to a persistent volume; the unit may recreate container web; its connections are closed, sysctls set at runtime are reset, and the IP address may change (configuration not tested)
   - Result: web restarted
   There is no undo.

@@ -18,6 +18,5 @@ card: |
   - Runs: # Waits up to 120 s for the kubelet to start it again.
   - Risk: high
   - Impact: its connections are closed, and it stays down unless the pod's restartPolicy is Always (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
   - Result: shop/live-0 (stream) restarted
   There is no undo.

@@ -8,7 +8,6 @@ card: |
   - Runs: # Waits up to 90 s for it to exit.
   - Risk: high
   - Impact: all its connections drop, and it stays down unless something starts it again
-  - Does not fix: a cause inside the application, such as a leak
   - Result: legacy-api terminated
   There is no undo.
 plan:

@@ -9,7 +9,6 @@ card: |
   - Runs: kill -KILL 4711  # if still running
   - Risk: high
   - Impact: all its connections drop, and it stays down unless something starts it again
-  - Does not fix: a cause inside the application, such as a leak
   - Result: legacy-api terminated
   There is no undo.
 plan:

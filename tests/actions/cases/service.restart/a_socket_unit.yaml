@@ -19,7 +19,6 @@ card: |
   - Runs: systemctl start app.socket app-admin.socket app.service
   - Risk: high
   - Impact: the restart drops open connections and applies pending config changes (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
   - Result: app.socket and app.service restarted
   There is no undo.
 plan:

@@ -18,7 +18,6 @@ card: |
   - Runs: systemctl start echo.socket
   - Risk: high
   - Impact: the restart drops open connections and applies pending config changes (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
   - Result: echo.socket restarted
   There is no undo.
 plan:

@@ -13,7 +13,6 @@ card: |
   - Runs: systemctl restart old.service
   - Risk: high
   - Impact: the restart drops open connections and applies pending config changes (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
   - Result: old.service restarted
   There is no undo.
 plan:

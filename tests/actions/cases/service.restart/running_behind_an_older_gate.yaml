@@ -9,6 +9,5 @@ card: |
   - Runs: systemctl restart nginx.service
   - Risk: high
   - Impact: the restart drops open connections and applies pending config changes (its configuration and dependent units were not checked)
-  - Does not fix: a defect in the application, so the problem can return
   - Result: nginx.service restarted
   There is no undo.

@@ -12,7 +12,6 @@ card: |
   - Runs: systemctl restart nginx.service
   - Risk: high
   - Impact: the restart drops open connections and applies pending config changes (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
   - Result: nginx.service restarted
   There is no undo.
 plan:

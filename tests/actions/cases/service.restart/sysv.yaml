@@ -7,7 +7,6 @@ card: |
   - Runs: service shop restart
   - Risk: high
   - Impact: the restart drops open connections and applies pending config changes (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
   - Result: shop restarted
   There is no undo.
 plan:

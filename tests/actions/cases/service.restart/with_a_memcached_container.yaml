@@ -13,6 +13,5 @@ card: |
   - Runs: systemctl restart nginx.service
   - Risk: high
   - Impact: memcached loses all its data, which is only in memory; the unit may recreate container sessions; the restart drops open connections and applies pending config changes (configuration not tested)
-  - Does not fix: a defect in the application, so the problem can return
   - Result: nginx.service restarted
   There is no undo.

@@ -7,7 +7,6 @@ card: |
   - Runs: nsenter -t 4711 -n sysctl -w net.core.somaxconn=4096
   - Risk: low
   - Impact: no traffic is interrupted
-  - Does not fix: servers that are already listening keep their current backlog until they are restarted
   - To keep it: The value is lost when the shop namespace is replaced. Set net.core.somaxconn=4096 wherever the shop namespace is created.
   - Result: somaxconn 128 → 4096 in the shop namespace
   Undo: lower somaxconn 4096 → 128 in the shop namespace
@@ -15,7 +14,6 @@ card: |
   - Change: net.core.somaxconn 4096 -> 128 in shop (net:[4026532414])
   - Risk: medium
   - Impact: a burst of more than 128 connections overflows a new listener's queue
-  - Does not fix: servers that are already listening keep their current backlog until they are restarted
   - Result: somaxconn 4096 → 128 in the shop namespace
 plan:
   steps: [[nsenter, -t, "4711", -n, sysctl, -w, net.core.somaxconn=4096]]

@@ -6,7 +6,6 @@ card: |
   - Runs: sysctl -w net.core.somaxconn=8192
   - Risk: low
   - Impact: no traffic is interrupted
-  - Does not fix: servers that are already listening keep their current backlog until they are restarted
   - To keep it: The value is lost at the next reboot. To keep it, request the change with persist=true.
   - Result: somaxconn 4096 → 8192
   Undo: lower somaxconn 8192 → 4096
@@ -14,7 +13,6 @@ card: |
   - Change: net.core.somaxconn 8192 -> 4096 on the host
   - Risk: medium
   - Impact: a burst of more than 4,096 connections overflows a new listener's queue
-  - Does not fix: servers that are already listening keep their current backlog until they are restarted
   - Result: somaxconn 8192 → 4096
 plan:
   steps: [[sysctl, -w, net.core.somaxconn=8192]]

@@ -9,14 +9,12 @@ card: |
   - Runs: echo 'net.core.somaxconn = 8192' > /etc/sysctl.d/zz-netdiag-net.core.somaxconn.conf
   - Risk: low
   - Impact: no traffic is interrupted
-  - Does not fix: servers that are already listening keep their current backlog until they are restarted
   - Result: somaxconn 4096 → 8192
   Undo: lower somaxconn 8192 → 4096
   Caps the backlog of new listeners at 4,096.
   - Change: net.core.somaxconn 8192 -> 4096 on the host, and /etc/sysctl.d/zz-netdiag-net.core.somaxconn.conf is removed
   - Risk: medium
   - Impact: a burst of more than 4,096 connections overflows a new listener's queue
-  - Does not fix: servers that are already listening keep their current backlog until they are restarted
   - Result: somaxconn 8192 → 4096
 plan:
   steps: [[sysctl, -w, net.core.somaxconn=8192]]
