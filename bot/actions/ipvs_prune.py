@@ -101,18 +101,21 @@ def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
     watched_plan = _add_watch(base_plan, editor, only_drain=only_drain)
     if editor.table.owner not in SYNCING_OWNERS:
         return add_director_role(watched_plan, editor.director)
-    return watched_plan.model_copy(update={"does": f"{watched_plan.does} {_describe_endpoint_check(server, snapshot)}"})
+    return _add_endpoint_check(watched_plan, server, snapshot)
 
 
-def _describe_endpoint_check(server: RealServer, snapshot: Snapshot) -> str:
+def _add_endpoint_check(plan: Plan, server: RealServer, snapshot: Snapshot) -> Plan:
     kubernetes = snapshot.facts("endpoints")
+    impact = plan.impact
     if not isinstance(kubernetes, EndpointsFacts) or not kubernetes.asked:
         reason = f" ({kubernetes.why})" if isinstance(kubernetes, EndpointsFacts) and kubernetes.why else ""
-        return f"Kubernetes was not consulted{reason}, so it may be a current endpoint."
-    name = kubernetes.names.get(server.service)
-    if name:
-        return f"It is not in the EndpointSlices of Service {name}."
-    return "Kubernetes has no such Service."
+        result = f"Kubernetes was not consulted{reason}."
+        impact += "; it may be a current Kubernetes endpoint"
+    elif name := kubernetes.names.get(server.service):
+        result = f"It is not in the EndpointSlices of Service {name}."
+    else:
+        result = "Kubernetes has no such Service."
+    return plan.model_copy(update={"does": f"{plan.does} {result}", "impact": impact})
 
 
 def evaluate_watch(params: IpvsPrune, snapshot: Snapshot) -> str:

@@ -186,8 +186,9 @@ class OperationsService:
             slow_observer=_lengthen_window(path_reader),
         )
         # Fixes are proposed last, because a finding may turn out to be the symptom of a cause on another host.
-        host_reports = exclude_expected_findings(plan, path_reader.link_causes(host_reports), silences, now)
-        host_reports = await attribute_reports(self.observer, plan, host_reports)
+        host_reports = await attribute_reports(
+            self.observer, plan, exclude_expected_findings(plan, path_reader.link_causes(host_reports), silences, now)
+        )
         early_verdict = EarlyVerdict(on_progress, any(host.transport is not Transport.REPLAY for host in plan.hosts))
         get_verdict = partial(build_report, plan, host_reports, self.clock.now())
         with early_verdict.report_if_slow(lambda: _wrap_verdict(get_verdict()), "preparing fixes"):

@@ -18,6 +18,7 @@ from bot.core.diagnosis.approved_changes import (
 )
 from bot.core.diagnosis.diagnosis import overall_status, sort_findings
 from bot.core.hosts.host import Host, HostFailure, Transport
+from bot.core.hosts.routing import format_route_key
 from bot.core.path.answer import PathReport, locate_cause
 from bot.core.report.report import Finding, HostReport, Severity
 from bot.core.timestamps import parse_timestamp
@@ -27,7 +28,6 @@ from bot.engine.diagnosis.run import PlannedRun
 from bot.engine.ports.store import StoreUnavailable
 from bot.probes._listings import sysctls
 from bot.probes.net_config import NetConfigFacts
-from bot.probes.net_config.normalize import format_route_key
 
 log = structlog.get_logger()
 

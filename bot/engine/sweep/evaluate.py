@@ -30,7 +30,6 @@ from bot.core.trends.outlook import MovedMeasure
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.offers import propose_offers
 from bot.engine.change.service import ChangeService
-from bot.engine.diagnosis.approved_changes import attribute_reports
 from bot.engine.diagnosis.run import PlannedRun, build_report
 from bot.engine.faults.history import REOPEN_WINDOW, FaultHistory, changed_faults, exclude_expected_findings
 from bot.engine.ports.clock import Clock
@@ -70,7 +69,6 @@ class RunEvaluator:
         """Evaluate and store a run. Returns the run, or None if another process took it over, and its report."""
         compared_at = self.clock.now()
         hosts, moved_measures = await self._add_trend_findings(sweep, plan, hosts, compared_at)
-        hosts = await attribute_reports(self.change_service.observer, plan, hosts)
         async with self.fault_history.locked():  # taken this late because loading a fleet's history is slow
             at = self.clock.now()
             silences = await self.fault_history.history.silences(now=at)

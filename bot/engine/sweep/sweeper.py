@@ -28,6 +28,7 @@ from bot.engine.change.offers import list_planning_probes
 from bot.engine.change.recovery import close_after_diagnosis
 from bot.engine.change.service import ChangeService
 from bot.engine.compute import compute, is_large_visit
+from bot.engine.diagnosis.approved_changes import attribute_reports
 from bot.engine.diagnosis.expected_paths import ExpectedPaths
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import PlannedRun, plan_run, read_hosts, record_run
@@ -173,9 +174,8 @@ class Sweeper:
                 sweep=sweep.name,
             )
             progress_task.cancel()
-        evaluated_run, report = await self._store_result(
-            sweep, run, plan, path_reader.link_causes(host_reports), snapshots, on_progress
-        )
+        host_reports = await attribute_reports(self.observer, plan, path_reader.link_causes(host_reports))
+        evaluated_run, report = await self._store_result(sweep, run, plan, host_reports, snapshots, on_progress)
         if evaluated_run is None:
             log.warning("sweep.taken.over", sweep=sweep.name, due=format_timestamp(run.due))
             return run
