@@ -39,7 +39,7 @@ findings:
       # Requests that are waiting for a database outlast their clients, and hold a connection to it.
       may_be_requests: >-
         oldest_seconds != null && oldest_seconds < params.leak_age
-        && (close_wait < 250 || 2 * p.by_state["established"] >= close_wait)
+        && (close_wait < 250 || "established" in p.by_state && 2 * p.by_state["established"] >= close_wait)
       needs_restart: is_running_out || !may_be_pool && !may_be_requests
     # A server that is merely slow closes its oldest sockets first.
     when: close_wait > params.many && left_open.close_wait[string(p.pid)] >= 99 && !is_waiting
