@@ -34,7 +34,8 @@ async def check_stuck_queue_is_detected_reset_and_verified(here: LabApp) -> None
         assert held_sockets_finding.evidence["sockets_held"] > 2000
 
         record = await here.approve_and_apply(get_proposal(report, "tx-queue-stuck", "qdisc.reset"))
-        assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
+        assert (record.state, record.effect) == (ChangeState.DONE, Effect.NOT_MEASURED), record
+        assert "no client was seen" in record.effect_note
         assert await count_sockets(here.fleet) < sockets_before + 100
         assert "tbf" not in await here.fleet.sh("queue-1", "tc qdisc show dev eth1")
 

@@ -375,10 +375,12 @@ for _ in range(20000):
     time.sleep(0.005)
 """
 LISTENER = """
-import socket, time
+import socket
 server = socket.create_server(("198.51.100.1", 80), backlog=64)
-time.sleep(600)
+while True:
+    server.accept()[0].close()
 """
+CONNECT_REPEATEDLY = "for _ in {1..400}; do timeout 1 bash -c ': </dev/tcp/198.51.100.1/80'; sleep 0.5; done"
 
 
 async def test_syn_flood_drops_clients_until_syn_cookies_are_enabled(node: LabHost, tmp_path: Path) -> None:
@@ -397,6 +399,7 @@ async def test_syn_flood_drops_clients_until_syn_cookies_are_enabled(node: LabHo
         queue_full = findings_by_id["syn-queue-full"]
         assert queue_full.evidence["tcp_syncookies"] == "0"
         assert findings_by_id["listen-drops"].explained_by == queue_full.fingerprint
+        await node.sh(f'{SHELL_HELPERS}\nrun client nsenter -t $(cat far.pid) -n bash -c "{CONNECT_REPEATEDLY}"')
         _, record = await node.apply_fix(tmp_path, "syn-queue-full", "syn-flood", "listen-queue")
         assert record.effect is Effect.RESOLVED, record.effect_note
         assert record.change.plan.inverse[0][-1].endswith("tcp_syncookies=0")
@@ -405,10 +408,10 @@ async def test_syn_flood_drops_clients_until_syn_cookies_are_enabled(node: LabHo
         assert "syn-queue-full" not in findings_by_id
         assert "listen-drops" not in findings_by_id
         assert "SYN flood" in findings_by_id["syn-cookies-sent"].cause
-        await node.sh(f"{SHELL_HELPERS}\nend flood")
+        await node.sh(f"{SHELL_HELPERS}\nend client flood")
         assert (await node.diagnose("syn-flood"))[0].findings == ()
     finally:
-        await node.sh(f"{SHELL_HELPERS}\nend flood listener far; ip link del va 2>/dev/null || :")
+        await node.sh(f"{SHELL_HELPERS}\nend client flood listener far; ip link del va 2>/dev/null || :")
 
 
 # --- acceptors -----------------------------------------------------------------------------------------------------

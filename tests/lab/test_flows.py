@@ -243,10 +243,11 @@ async def test_port_exhaustion_is_reported_only_for_bind_before_connect(
         report = await here.diagnose(HOST, "ports")
         assert {finding.id for finding in report.findings} == found
         if found:
+            await sh(here, "run client bash -c 'for _ in {1..200}; do : </dev/tcp/127.0.1.1/80; sleep 1; done'")
             record = await here.approve_and_apply(get_proposal(report, "ports-bound-before-connect", "sysctl.set"))
             assert record.effect is Effect.RESOLVED, record.effect_note
     finally:
-        await sh(here, f"end proxy; sysctl -qw net.ipv4.ip_local_port_range='{original_range}'")
+        await sh(here, f"end proxy client; sysctl -qw net.ipv4.ip_local_port_range='{original_range}'")
 
 
 async def test_ports_of_a_pod_are_counted_by_its_own_range(here: LabApp) -> None:

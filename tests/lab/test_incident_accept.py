@@ -16,6 +16,7 @@ import pytest_asyncio
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import HostReport, Offer, Severity, Status
 from bot.core.visit.snapshot import Snapshot
+from bot.engine.change.propose import ProposalRequest, propose_change
 from netdiag_demo import Fleet
 from netdiag_demo.fleet.disk import find_python
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, get_proposal, open_lab_app
@@ -195,9 +196,10 @@ async def test_longer_queue_does_not_fix_a_slow_server(here: LabApp) -> None:
         visit = await change_service.observer.observe(host, [playbook])
         assert isinstance(visit, Snapshot)
         restart_offer = Offer(action="service.restart", params={"unit": "nginx"})
-        proposal = await change_service.propose(
-            overflow_finding, restart_offer, visit, host, REQUESTER, "r1", playbook.revision
+        request = ProposalRequest(
+            overflow_finding, restart_offer, visit, host, REQUESTER, "r1", playbook.revision, reason="INC-1"
         )
+        proposal = await propose_change(change_service, request)
         assert proposal.refused is None, proposal.refused
         record = await here.approve_and_apply(proposal)
         assert (record.state, record.effect) == (ChangeState.DONE, Effect.PERSISTS), record

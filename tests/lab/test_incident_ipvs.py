@@ -217,7 +217,7 @@ async def test_long_fin_timeout_is_detected_and_shortened(ipvs_lab: Fleet, netdi
     assert timeout_finding.evidence["fin_wait"] >= 500
     record = await netdiag.apply_fix(report, "ipvs-tcpfin-timeout-long")
     assert record.state is ChangeState.DONE, record.reason
-    assert record.effect is Effect.RESOLVED, record.effect_note
+    assert (record.effect, "no client was seen" in record.effect_note) == (Effect.NOT_MEASURED, True)
     assert "900 30 300" in await ipvs_lab.sh("lb-1", "ipvsadm -Ln --timeout")
     await faults.heal_fault(ipvs_lab, "long-fin-timeout")
     assert (await count_connection_states(ipvs_lab))["FIN_WAIT"] == 0

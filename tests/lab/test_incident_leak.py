@@ -76,7 +76,8 @@ async def test_leak_is_detected_fixed_by_a_restart_and_verified(here: LabApp) ->
     assert findings_by_id["tcp-socket-leak"].evidence["detached"] > 200
 
     record = await here.approve_and_apply(get_proposal(report, "close-wait-leak", "service.restart"))
-    assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
+    assert (record.state, record.effect) == (ChangeState.DONE, Effect.NOT_MEASURED), record
+    assert "accepting connections on :9000. Recovery is unconfirmed: no client was seen" in record.effect_note
     assert await count_close_wait(here.fleet) < 10
     report_after = await here.diagnose("node-4", PLAYBOOK)
     assert report_after.status is Status.OK, report_after.findings
@@ -109,6 +110,7 @@ exit 1
     (leak,) = report.findings
     assert (leak.id, leak.scope["process"], leak.scope["pid"]) == ("close-wait-leak", "stray", pid)
     record = await here.approve_and_apply(get_proposal(report, "close-wait-leak", "process.terminate"))
-    assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
+    assert (record.state, record.effect) == (ChangeState.DONE, Effect.NOT_MEASURED), record
+    assert "stray is not listening" in record.effect_note
     assert (await here.fleet.exec("node-1", ["test", "-e", f"/proc/{pid}/stat"])).returncode == 1
     assert await here.fleet.sh("node-1", "pgrep -x sshd | head -n 1") == sshd_pid

@@ -57,7 +57,9 @@ async def test_the_only_cause_is_cured_by_its_restart(fleet: Fleet, tmp_path: Pa
             assert await run("tail -n 1 clients.out") == "failed"
             record = await session.apply_fix(report, cause)
         assert (record.change.action, record.state) == ("service.restart", ChangeState.DONE), record.reason
-        assert record.effect is Effect.RESOLVED, record.effect_note
+        # The kernel does not count Unix connections, and these are usually too short to be sampled.
+        is_unconfirmed = fault == "unix-acceptor" and "no client was seen" in record.effect_note
+        assert record.effect is (Effect.NOT_MEASURED if is_unconfirmed else Effect.RESOLVED), record.effect_note
         assert await run("tail -n 3 clients.out | sort -u") == "served"
     finally:
         await run("end clients; service echo stop")

@@ -75,9 +75,16 @@ def finding_status(
         return FindingStatus(FindingState.RESOLVED, (), fault)
     was_cleared = cleared_at is not None and (absent_at is not None or cleared_at > reported_at)
     state = FindingState.RECURRED if verified_fix or was_cleared else FindingState.OPEN
-    if not active_fixes and fixes and fixes[-1].stage is not FixStage.FIXED:
+    if not active_fixes and fixes and not _is_outdated(fixes[-1], last_seen):
         return FindingStatus(state, (fixes[-1],), fault)
     return FindingStatus(state, active_fixes, fault)
+
+
+def _is_outdated(fix: FixProgress, last_seen: datetime) -> bool:
+    """Whether the result of a fix rests on the absence of a finding that has been seen since."""
+    if fix.stage in (FixStage.UNNEEDED, FixStage.UNCONFIRMED):
+        return last_seen > fix.at
+    return fix.stage is FixStage.FIXED
 
 
 def current_fault(status: FindingStatus) -> Fault | None:

@@ -33,7 +33,7 @@ async def check_need(context: ChangeContext, host: Host, record: ChangeRecord) -
         return Need(Cause.PRESENT)
     fix = describe_fix(context, record.change)
     if fix is None:
-        return Need(Cause.CHANGED, f"no playbook checks {record.change.finding} any more")
+        return Need(Cause.UNKNOWN, f"no loaded playbook checks {record.change.finding}")
     run_data = await read_run_data(context, record)
     try:
         async with asyncio.timeout(REDIAGNOSIS_SECONDS):
@@ -41,8 +41,7 @@ async def check_need(context: ChangeContext, host: Host, record: ChangeRecord) -
                 need = await _test_again(context, record, fix, run_data, is_repeated=number > 0)
                 if need.cause not in (Cause.GONE, Cause.CHANGED):
                     break
-            if need.cause in (Cause.DORMANT, Cause.UNKNOWN):
-                need = await judge_by_preconditions(context, host, record.change) or need
+            need = await check_preconditions(context, host, record.change, need)
     except TimeoutError:
         return Need(Cause.UNKNOWN, f"the diagnosis took more than {REDIAGNOSIS_SECONDS} s")
     except RequestError as error:
@@ -61,12 +60,15 @@ def describe_fix(context: ChangeContext, change: Change) -> ProposedFix | None:
     return ProposedFix(change, check, value_params)
 
 
-async def judge_by_preconditions(context: ChangeContext, host: Host, change: Change) -> Need | None:
-    """CHANGED if one of the steps could no longer run, and otherwise None."""
-    for step in list_steps(change):
-        if reason := await find_failed_precondition(context, host, step):
-            return Need(Cause.CHANGED, reason)
-    return None
+async def check_preconditions(context: ChangeContext, host: Host, change: Change, need: Need) -> Need:
+    """CHANGED if the diagnosis leaves room for doubt, and one of the steps could no longer run."""
+    # The findings about a service also disappear if it has crashed, which is no recovery.
+    may_have_crashed = need.cause is Cause.GONE and bool(change.plan.workloads)
+    if may_have_crashed or need.cause in (Cause.DORMANT, Cause.UNKNOWN):
+        for step in list_steps(change):
+            if reason := await find_failed_precondition(context, host, step):
+                return Need(Cause.CHANGED, reason)
+    return need
 
 
 async def _test_again(

@@ -12,7 +12,7 @@ from bot.core.path.question import PathQuestion
 from bot.core.report.report import HostReport
 from bot.core.timestamps import format_timestamp
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.need import describe_fix, judge_by_preconditions, judge_need_by_path
+from bot.engine.change.need import check_preconditions, describe_fix, judge_need_by_path
 from bot.engine.change.path_fixes import describe_question, read_run_data
 from bot.engine.diagnosis.run import PlannedRun
 from bot.engine.ports.store import StoreUnavailable
@@ -59,11 +59,10 @@ async def _close_fixes(context: ChangeContext, run: str, started: str, judge: Ju
         change = record.change
         fix = describe_fix(context, change)
         need = await judge(record, fix) if fix and change.host in context.inventory.hosts else None
-        if need and need.cause is Cause.DORMANT:
-            need = await judge_by_preconditions(context, context.host(change.host), change)
-        elif need and need.cause is not Cause.GONE:
+        if need is None or need.cause not in (Cause.GONE, Cause.DORMANT):
             return
-        if need:
+        need = await check_preconditions(context, context.host(change.host), change, need)
+        if need.cause is not Cause.DORMANT:
             reason, is_gone = need.reason, need.cause is Cause.GONE
             await context.store.transact(
                 change.id, lambda current: cancel_fix(current, reason, context.clock.now(), is_unneeded=is_gone)

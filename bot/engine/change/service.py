@@ -39,8 +39,10 @@ class ChangeService(ChangeContext):
         run: str,
         playbook_revision: str,
     ) -> Proposal:
+        """netdiag cannot repeat the diagnosis of a program's own finding, so its fix counts as a direct request."""
+        reason = "" if finding.playbook in self.playbooks else finding.summary or finding.id
         return await propose_change(
-            self, ProposalRequest(finding, offer, snapshot, host, actor, run, playbook_revision)
+            self, ProposalRequest(finding, offer, snapshot, host, actor, run, playbook_revision, reason=reason)
         )
 
     async def request_change(

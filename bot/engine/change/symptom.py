@@ -97,7 +97,7 @@ class SymptomReader:
         if reason := reason or find_missing_evidence(playbook, change.finding, old_evidence, evidence or {}):
             return SymptomState(Effect.UNKNOWN, f"the finding is gone, but recovery is not verified: {reason}")
         note = join_sentences(self.original.get("relief", ""), join_measures(measures)) or "the finding is gone"
-        doubt = self._explain_doubt(snapshot, has_subject=evidence is not None)
+        doubt = self._explain_doubt(snapshot, has_subject=evidence is not None or self._has_subject(snapshot))
         return SymptomState(Effect.RESOLVED, note, measures, doubt=doubt)
 
     def _find_remaining(
@@ -113,6 +113,11 @@ class SymptomReader:
         remaining_measure = find_remaining_measure(self.playbook, self.check.id, evidence)
         is_shown = remaining_measure is not None and remaining_measure[0].label in dict(measures)
         return SymptomState(Effect.PERSISTS, comparison if is_shown else join_sentences(impact, comparison), measures)
+
+    def _has_subject(self, snapshot: Snapshot) -> bool:
+        """Whether the item still exists. A `where` may exclude it once it is healthy."""
+        unfiltered = replace(self.playbook, checks=(replace(self.check, where=None),))
+        return measure_evidence(unfiltered, self.check.id, self.change.fingerprint, snapshot, self.params) is not None
 
     def _explain_doubt(self, snapshot: Snapshot, *, has_subject: bool) -> str:
         """Other traffic says nothing about a process that is gone."""

@@ -122,6 +122,22 @@ async def test_one_sample_without_the_finding_does_not_drop_an_approved_fix(tmp_
     assert (await check_need(harness.bot(), NODE, record)).cause.name == "PRESENT"
 
 
+async def test_a_service_that_has_exited_is_not_called_recovered(tmp_path):
+    harness = RestartHarness(tmp_path)
+    change_id = await harness.propose_and_approve()
+    fix_manually(harness)  # the finding is gone, and so is the target of the restart
+    await harness.bot().apply_one(change_id)
+    assert await read_phase(harness, change_id) is Phase.STALE
+
+
+@pytest.mark.parametrize(("was_loaded", "state"), [(True, ChangeState.APPROVED), (False, ChangeState.DONE)])
+async def test_only_the_fix_of_a_programs_own_finding_runs_without_a_playbook(tmp_path, was_loaded, state):
+    harness = ChangeHarness(tmp_path)
+    change_id = await harness.propose_and_approve(harness.bot() if was_loaded else harness.bot(playbooks={}))
+    await harness.bot(playbooks={}).apply_one(change_id)
+    assert (await harness.record(change_id)).state is state
+
+
 async def test_a_direct_request_runs_although_its_finding_is_gone(tmp_path):
     harness = create_harness(tmp_path)
     request = DirectChangeRequest(NODE.name, "value.set", {"value": "new"}, "INC-1")
