@@ -50,8 +50,14 @@ findings:
       else: info
     scope: {netns: q.netns, process: q.process, socket: q.address, pid: q.pid}
     summary:
-      - when: q.obstacle == "starting"
+      - when: q.obstacle == "starting" && q.unit_starting
         text: "{name} in {q.netns_label} is starting, and is not yet {q.activity}"
+      - when: q.obstacle == "starting"
+        text: "{name} in {q.netns_label} may still be starting, and is not yet {q.activity}"
+      - when: q.obstacle == "stopping"
+        text: "{name} in {q.netns_label} is shutting down, and is no longer {q.activity}"
+      - when: q.obstacle == "debugger"
+        text: "{name} in {q.netns_label} has a debugger attached, and is not {q.activity}"
       - when: q.obstacle == "paused"
         text: "{name} in {q.netns_label} is paused, and is not {q.activity}"
       - when: at_limit
@@ -59,10 +65,12 @@ findings:
       - when: has_stopped
         text: "{name} in {q.netns_label} has stopped {q.activity}"
       - when: q.certain
-        text: "{name} in {q.netns_label} is not {q.activity} (for {int(q.stalled_seconds)} s so far)"
+        text: "{name} in {q.netns_label} is not {q.activity} (for at least {int(q.stalled_seconds)} s)"
       - text: "{name} in {q.netns_label} is behind in {q.activity}"
     impact:
-      - {when: q.obstacle == "starting", text: "{q.owner.name} is still starting"}
+      - {when: q.obstacle == "starting" && q.unit_starting, text: "{q.owner.name} is still starting"}
+      - {when: q.obstacle == "starting", text: "{q.owner.name} may still be starting"}
+      - {when: q.obstacle == "stopping", text: "{q.owner.name} is shutting down"}
       - {when: q.obstacle == "paused", text: "{q.owner.name} is paused"}
       - {when: at_limit, text: "{q.owner.name} has no free worker"}
       - {when: "!q.certain", text: "{q.owner.name} is not keeping up"}
@@ -93,6 +101,14 @@ findings:
     explanation:
       - when: q.obstacle == "starting"
         text: A server can open its socket before it has loaded its application. A restart would repeat the start-up.
+      - when: q.obstacle == "stopping"
+        text: systemd is stopping its unit. A server may finish its requests first, for up to TimeoutStopSec.
+      - when: q.obstacle == "debugger"
+        text: A debugger is attached to the JVM, and may have suspended its threads.
+      - when: q.obstacle == "back-pressure"
+        text: >-
+          Its clients only send, and it has stopped reading in the middle of their data. A log collector applies such
+          back-pressure when its own queue is full. A restart would lose the data in memory.
       - when: q.obstacle == "paused"
         text: A pause is deliberate. The process continues with its state and its clients when it is resumed.
       - when: at_limit
@@ -158,6 +174,11 @@ findings:
         run: kill -CONT {q.pid}
       - when: q.obstacle == "paused"
         text: Ask whoever paused it to resume it (docker unpause, systemctl thaw, or detach the debugger)
+      - when: q.obstacle == "debugger"
+        text: Find the debugger's connection, and ask its user to resume the JVM
+        command: show connections pid={q.pid} state=established
+      - when: q.obstacle == "back-pressure"
+        text: Check its queue and its output. If the queue has room, take a thread dump to look for a deadlock
       - when: q.obstacle == "upstream"
         text: Find the server that it is waiting for
         command: show connections pid={q.pid} state=established
@@ -189,8 +210,12 @@ findings:
         A restart is proposed only if the service as a whole has made no progress for a minute, or a signal has stopped
         all of its workers. It takes five minutes if the service is using CPU, sleeping or handling a request.
       - >-
-        A start-up, a pause, a file lock, back-pressure, a pending reply from another server, and a worker or connection
-        limit get no restart. A server counts as starting for five minutes, unless it holds a connection or is deadlocked.
+        A start-up, a shutdown, a pause, a debugger, a file lock, back-pressure, a pending reply from another server, and
+        a worker or connection limit get no restart. A server counts as starting for five minutes, unless it holds a
+        connection or is deadlocked.
+      - >-
+        A server's own full queue is recognized as back-pressure only if it never replies, as with syslog over plain TCP.
+        A deadlock among some threads of such a server can look the same.
       - >-
         The duration comes from TCP timers. UDP and unix sockets have none, so they need an earlier diagnosis or sweep
         within two hours.

@@ -9,8 +9,8 @@ params:
     min: 100
   leak_age:
     type: duration
-    description: how old sockets in CLOSE_WAIT must be for a restart, if they could belong to slow requests
-    default: 5m
+    description: how old sockets in CLOSE_WAIT must be for a restart, if they could belong to long polls
+    default: 1h
     min: 1
 probes: [socket_fds, left_open]
 
@@ -30,17 +30,20 @@ findings:
       # Connections that share a local port were accepted, so their unread data is requests.
       unread_requests: p.close_wait_unread * 10 >= close_wait * 9
       is_waiting: >-
-        left_open.stalled.exists(s, s.pid == p.pid && s.affects_service && s.has_clients_waiting
-        && s.obstacle in ["paused", "lock", "peer", "upstream"])
+        left_open.stalled.exists(s, s.pid == p.pid && s.affects_service && s.has_clients_waiting && s.is_held_up)
       is_running_out: p.fd_limit > 0 && 2 * p.sockets >= p.fd_limit
       # An idle connection pool does not notice that its server has closed, but it does not grow either.
       may_be_pool: p.close_wait_on_port > 0 && p.close_wait_on_port < 10 && close_wait < 1000
       oldest_seconds: 'string(p.pid) in left_open.waited ? dyn(left_open.waited[string(p.pid)]) : null'
+      are_recent: oldest_seconds != null && oldest_seconds < min(params.leak_age, 300.0)
+      are_few: close_wait < 250
+      # A client may half-close its connection and wait for an event. So few sockets do no damage in the meantime.
+      may_be_long_polls: >-
+        oldest_seconds != null && oldest_seconds < params.leak_age && are_few && p.close_wait_unread == 0
       # Requests that are waiting for a database outlast their clients, and hold a connection to it.
       may_be_requests: >-
-        oldest_seconds != null && oldest_seconds < params.leak_age
-        && (close_wait < 250 || "established" in p.by_state && 2 * p.by_state["established"] >= close_wait)
-      needs_restart: is_running_out || !may_be_pool && !may_be_requests
+        are_recent && (are_few || "established" in p.by_state && 2 * p.by_state["established"] >= close_wait)
+      needs_restart: is_running_out || !may_be_pool && !may_be_long_polls && !may_be_requests
     # A server that is merely slow closes its oldest sockets first.
     when: close_wait > params.many && left_open.close_wait[string(p.pid)] >= 99 && !is_waiting
     severity:
@@ -56,6 +59,7 @@ findings:
     impact:
       - {when: p.fd_limit > 0 && p.descriptors >= p.fd_limit, text: "{p.owner.name} is out of file descriptors"}
       - {when: unread_requests, text: "{p.owner.name} is leaving requests unread"}
+      - {when: "!needs_restart", text: "{p.owner.name} may be leaking sockets"}
       - text: "{p.owner.name} is leaking sockets"
     resolved: "{p.owner.name} has released its leaked sockets"
     cause:
@@ -131,7 +135,8 @@ findings:
     notes:
       - >-
         Until sockets use half of the descriptor limit, no restart is proposed for what may be an idle connection pool
-        (fewer than 1,000 outgoing connections) or slow requests whose clients left in the last five minutes.
+        (fewer than 1,000 outgoing connections), slow requests whose clients left in the last five minutes, or long polls
+        (fewer than 250 sockets, none older than `leak_age`).
       - "Established connections are not reported as a leak, however many there are."
       - "An overloaded server is slow to close its sockets, but does close them. netdiag takes two samples at least three seconds apart, and reports a leak only if the oldest sockets are still open."
       - If a client disconnects before it is accepted, no process owns the socket yet, so it is not counted.
@@ -151,8 +156,7 @@ findings:
         socket_fds.processes.filter(o, o.process == p.process && o.netns == p.netns && o.detached > params.many &&
         left_open.detached[string(o.pid)] >= 99).size()
       is_waiting: >-
-        left_open.stalled.exists(s, s.pid == p.pid && s.affects_service && s.has_clients_waiting
-        && s.obstacle in ["paused", "lock", "peer", "upstream"])
+        left_open.stalled.exists(s, s.pid == p.pid && s.affects_service && s.has_clients_waiting && s.is_held_up)
     when: p.detached > params.many && left_open.detached[string(p.pid)] >= 99 && !is_waiting
     severity:
       critical: p.fd_limit > 0 && double(p.sockets) >= 0.95 * double(p.fd_limit)

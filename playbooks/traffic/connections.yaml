@@ -115,11 +115,11 @@ findings:
     severity: {warning: l.at_limit || l.seconds >= 30.0, else: info}
     scope: {netns: l.netns, process: l.process, port: l.port, pid: l.pid}
     summary: >-
-      {l.name} on :{l.port} in {l.netns_label} is probably at its own connection limit: it holds {l.accepted}
-      connections and accepts no more, while {l.waiting} are waiting
+      {l.name} on :{l.port} in {l.netns_label} is probably at its own connection limit: it holds
+      {plural(l.accepted, "connection")} and accepts no more, with {l.waiting} waiting
     impact: "{l.name} is not accepting connections on :{l.port}"
     resolved: "{l.name} is accepting connections again"
-    cause: "{l.name} is idle and holds exactly {l.accepted} connections, which points to {l.limit_setting}."
+    cause: '{l.name} is idle and holds exactly {plural(l.accepted, "connection")}, which points to {l.limit_setting}.'
     explanation: >-
       The process is idle, is not accepting connections, and has reached a limit that its configuration or log names,
       or holds one connection in each worker. The setting is {l.limit_setting}. A longer accept queue would only let more

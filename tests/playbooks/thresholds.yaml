@@ -599,10 +599,12 @@ process-stalled:
 # socket-fds
 close-wait-leak:
   given: {p: {pid: 7, fd_limit: 1000, sockets: 400, by_state: {close_wait: 300, established: 0},
-              close_wait_on_port: 300, owner: {restart: unit, restart_unit: shop}},
+              close_wait_on_port: 300, close_wait_unread: 0, owner: {restart: unit, restart_unit: shop}},
           left_open.close_wait.7: 100, is_waiting: false, oldest_seconds: 5.0}
   pairs:
     - {p.by_state.close_wait: X, 249: no offer 1, 250: offer 1}
+    - {p.by_state.close_wait: 150, oldest_seconds: X, 3599.0: no offer 1, 3600.0: offer 1}
+    - {p.by_state.close_wait: 150, oldest_seconds: 400.0, p.close_wait_unread: X, 0: no offer 1, 1: offer 1}
     - {p.by_state.established: X, 149: offer 1, 150: no offer 1}
     - {p.by_state.established: 150, oldest_seconds: X, 299.0: no offer 1, 300.0: offer 1}
     - {p.close_wait_on_port: X, 0: offer 1, 1: no offer 1}

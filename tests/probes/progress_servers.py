@@ -184,6 +184,21 @@ def stop_for_debugger():
     signal.raise_signal(signal.SIGTRAP)
 
 
+def suspend_like_a_jvm():
+    """OpenJDK names this thread "JDWP Command Reader", and the kernel keeps 15 characters."""
+    repeat(100, lambda: Path("/proc/thread-self/comm").write_text("JDWP Command Reader"))
+    threading.Event().wait()
+
+
+def collect(timeout, greeting=b""):
+    """Reads the start of a stream, and then waits, as rsyslog does when its queue is full."""
+    connection = serve(socket.AF_INET, socket.SOCK_STREAM, send_stream, has_timer=False).accept()[0]
+    connection.sendall(greeting)
+    connection.recv(1000)
+    threading.Event().wait(timeout)
+
+
+COLLECTORS = {"full-queue": (100,), "stuck-queue": (None,), "replying": (100, b"hello")}
 WAITS = {
     "deadlock": lambda: threading.Event().wait(),
     "timed-wait": lambda: threading.Event().wait(100),
@@ -191,6 +206,7 @@ WAITS = {
     "file-lock": wait_for_file_lock,
     "upstream": wait_for_reply,
     "debugger": stop_for_debugger,
+    "jvm": suspend_like_a_jvm,
 }
 TCP, UNIX = socket.AF_INET, socket.AF_UNIX
 CASES = {
@@ -223,6 +239,8 @@ if __name__ == "__main__":
     for case in sys.argv[2:]:
         if case in WAITS:
             fork(case, wait_in_request, WAITS[case])
+        elif case in COLLECTORS:
+            fork(case, collect, *COLLECTORS[case])
         else:
             fork(case, CASES[case])
     time.sleep(4)

@@ -93,7 +93,7 @@ def test_listeners_are_watched_among_too_many_connections_to_list(tmp_path: Path
 
 @pytest.mark.parametrize("system", EACH_SYSTEM)
 def test_only_a_deadlock_and_a_stop_signal_are_critical(system: str, tmp_path: Path) -> None:
-    report = diagnose(system, tmp_path, progress_servers.WAITS, stall="5s")
+    report = diagnose(system, tmp_path, [*progress_servers.WAITS, *progress_servers.COLLECTORS], stall="5s")
     expected = {
         "deadlock": (True, "indicates a deadlock"),
         "signal": (True, "A signal has stopped"),
@@ -101,6 +101,10 @@ def test_only_a_deadlock_and_a_stop_signal_are_critical(system: str, tmp_path: P
         "file-lock": (False, "waiting for a file lock"),
         "upstream": (False, "a reply from another server"),
         "debugger": (False, "A pause is deliberate"),
+        "jvm": (False, "A debugger is attached"),
+        "full-queue": (False, "back-pressure"),
+        "stuck-queue": (True, "indicates a deadlock"),
+        "replying": (False, "as a whole"),
     }
     findings = {finding.scope["process"]: finding for finding in report.findings}
     for name, (is_critical, words) in expected.items():

@@ -22,18 +22,24 @@ service 5 {workers} {age} {connections} {requests} {position}
 /proc/{pid}/stat:{pid} ({name}) S 1 0 0 0 -1 0 0 0 0 0 3 0 0 0 20 0 1 0 4589 1731 3519
 """
 DEFAULTS = {"kind": "tcp-listener", "address": "*:80", "pid": 9, "name": "shop", "flags": "", "active": True}
-DEFAULTS |= {"wait": 90, "waiting": 50_000, "age": 900}
+DEFAULTS |= {"wait": 90, "waiting": 50_000, "age": 900, "stopping": False}
 DEFAULTS |= dict.fromkeys(("connected", "workers", "connections", "requests", "position"), 0)
 UNIX = {"kind": "unix-listener", "address": "/run/shop.sock", "wait": 0}
 UDP = {"kind": "udp", "address": "00000000:0035", "wait": 0}
 REQUESTS = {"connected": 5, "connections": 5, "requests": 5}
 VERDICTS = {
     "stall": ({}, "critical", "has stopped accepting"),
-    "short wait": ({"wait": 12}, "info", "12 s so far"),
+    "short wait": ({"wait": 12}, "info", "at least 12 s"),
     "signal": ({"wait": 5, "age": 9, "flags": "stopped"}, "critical", "A signal"),
     "frozen": ({"flags": "paused"}, "warning", "is paused"),
     "warm-up": ({"age": 95}, "warning", "started 95 s ago"),
     "activating unit": ({"active": False}, "warning", "is starting"),
+    "young process": ({"age": 95}, "warning", "may still be starting"),
+    "graceful shutdown": (REQUESTS | {"active": False, "stopping": True, "wait": 400}, "warning", "is shutting down"),
+    "JVM at a breakpoint": ({"age": 95, "flags": "debugger,upstream"}, "warning", "has a debugger attached"),
+    "full log queue": (REQUESTS | {"wait": 400, "flags": "collecting,polling"}, "warning", "back-pressure"),
+    "collector without a reader": (REQUESTS | {"wait": 400, "flags": "collecting"}, "critical", "has stopped"),
+    "stall with a timer thread": (REQUESTS | {"wait": 400, "flags": "polling"}, "critical", "has stopped"),
     "socket unit": ({"pid": 1, "name": "systemd"}, "warning", "until shop.service has started"),
     "row lock": ({"kind": "tcp-accepted", "flags": "session", "wait": 900}, "info", "as a whole"),
     "slow consumer": ({"kind": "tcp-outgoing", "wait": 900}, "info", "slow consumer"),
@@ -59,9 +65,10 @@ TWO_VISITS = {
 
 def read_queue(changes):
     values = DEFAULTS | changes
+    unit = Unit(name="shop.service", active=values["active"], stopping=values["stopping"], main_pid=9, invocation="")
     units = UnitsFacts(
         manager="systemd",
-        units={"shop.service": Unit(name="shop.service", active=values["active"], main_pid=9, invocation="")},
+        units={"shop.service": unit},
         of_pid={"9": "shop.service", "10": "shop.service"},
         sockets={"shop": SocketUnit(name="shop", listens=["[::]:80"], service="shop.service", backlog=0, started=0)},
     )

@@ -1,6 +1,6 @@
 """Links each symptom on a host to the finding that is its root cause."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.events import is_counter_event
@@ -32,8 +32,8 @@ def link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook])
         namespace = _namespace_of(finding)
         namespaces = (_ANY_NAMESPACE,) if namespace is None else (namespace, None)
         local_causes = (cause for key in namespaces for cause in causes_by_symptom.get((finding.id, key), ()))
-        worst_cause = next(
-            (cause for cause in local_causes if _may_explain(cause, finding) and _applies_to(cause, finding)), None
+        worst_cause = _choose_cause(
+            (cause for cause in local_causes if _may_explain(cause, finding) and _applies_to(cause, finding)), finding
         )
         if worst_cause is None:
             any_netns_causes = causes_by_symptom.get((finding.id, _ANY_NAMESPACE), ())
@@ -60,6 +60,14 @@ def link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook])
         else finding
         for finding in findings
     ]
+
+
+def _choose_cause(causes: Iterator[Finding], symptom: Finding) -> Finding | None:
+    """The first cause. A log message has no process in its scope, so prefer the one that its log is named after."""
+    if "log" not in symptom.scope:
+        return next(causes, None)
+    names = str(symptom.scope["log"]).removesuffix(".log").split("/")
+    return max(causes, key=lambda cause: cause.scope.get("process") in names, default=None)
 
 
 def _link_same_impact(roots: Sequence[Finding]) -> dict[str, str]:

@@ -29,7 +29,20 @@ QueueKind = Literal[
     "unix-datagram",
 ]
 Obstacle = Literal[
-    "", "descriptors", "disk", "stopped", "peer", "paused", "starting", "workers", "connections", "lock", "upstream"
+    "",
+    "descriptors",
+    "disk",
+    "stopped",
+    "peer",
+    "paused",
+    "starting",
+    "workers",
+    "connections",
+    "lock",
+    "upstream",
+    "stopping",
+    "debugger",
+    "back-pressure",
 ]
 
 
@@ -68,7 +81,8 @@ class StalledQueue(InProcess):
     """What explains the wait. The process is out of "descriptors", in uninterruptible sleep ("disk"), "stopped" by a
     signal, "paused" by a debugger or the cgroup freezer, or "starting". All of its "workers" have a client, or it
     appears to be at its limit of "connections". It has data that a "peer" is not taking, or is waiting for
-    a file "lock" or a reply from "upstream". Empty if none of these."""
+    a file "lock" or a reply from "upstream". Its unit is "stopping", it is a JVM with a "debugger" attached, or it
+    appears to be applying "back-pressure" to clients that only send. Empty if none of these."""
     stalled_seconds: Seconds[float] = 0.0
     """Seconds without progress, from the watch, the TCP timers and the previous visit."""
     timed: bool = False
@@ -93,6 +107,8 @@ class StalledQueue(InProcess):
     """Those that may have a request without a reply; null with a gate or recording of 0.5."""
     position: int = 0
     """A number that changes with progress: the bytes read, or for a listener a checksum of its connections."""
+    unit_starting: bool = False
+    """Whether its unit has yet to become active. Otherwise, "starting" is inferred from the age of the process."""
 
     @computed_field
     @property
@@ -108,6 +124,12 @@ class StalledQueue(InProcess):
         if self.kind.endswith("accepted"):
             return self.never_read >= _MIN_CONNECTIONS
         return not self.kind.endswith("outgoing")
+
+    @computed_field
+    @property
+    def is_held_up(self) -> bool:
+        """Whether the obstacle also keeps the process from closing its sockets, which are then not leaked."""
+        return self.obstacle in ("paused", "debugger", "stopping", "lock", "peer", "upstream", "back-pressure")
 
     @computed_field
     @property

@@ -7,7 +7,7 @@ from bot.probes._shared.server import ServerConfigs, list_connection_limits
 from bot.probes._shared.text import get_known_facts
 from bot.probes.failing_flows.facts import FailingFlowsFacts
 from bot.probes.left_open.facts import Obstacle, StalledQueue
-from bot.probes.units import UnitsFacts, find_socket_unit
+from bot.probes.units import Unit, UnitsFacts, find_socket_unit
 
 START_UP_SECONDS = 300
 """A server may open its socket first, and then load its application for minutes."""
@@ -16,6 +16,7 @@ _OBSTACLE_BY_STATE: dict[str, Obstacle] = {
     "paused": "paused",
     "stopped": "stopped",
     "disk": "disk",
+    "debugger": "debugger",
 }
 _OBSTACLE_BY_WAIT: dict[str, Obstacle] = {"sending": "peer", "lock": "lock", "upstream": "upstream"}
 
@@ -34,17 +35,26 @@ def explain_queue(
     serves_another_port = queue.kind.endswith("listener") and "active" in flags
     # A slow reader's window stays closed long after its last read, so the timers of a transfer prove nothing.
     has_timer = queue.kind == "tcp-listener" or queue.never_read > 0 or queue.deadlocked
-    # The unit of a batch job (Type=oneshot) is activating for as long as it runs.
-    is_unit_starting = unit is not None and not unit.active and not queue.kind.endswith("outgoing")
+    transition = _find_transition(queue, unit)
     is_at_limit = _is_at_known_limit(queue, configs, other_facts)
     return queue.model_copy(
         update={
-            "obstacle": _find_obstacle(queue, flags, is_unit_starting=is_unit_starting, is_at_limit=is_at_limit),
+            "obstacle": _find_obstacle(queue, flags, transition, is_at_limit=is_at_limit),
+            "unit_starting": transition == "starting",
             "stalled_seconds": max(queue.seconds, float(queue.longest_wait)) if has_timer else queue.seconds,
             "partial": "session" in flags or is_helper or serves_another_port,
             "busy": not queue.deadlocked and ("busy" in flags or _has_request_in_progress(queue)),
         }
     )
+
+
+def _find_transition(queue: StalledQueue, unit: Unit | None) -> Obstacle:
+    if unit is None or unit.active:
+        return ""
+    if unit.stopping:
+        return "stopping"
+    # The unit of a batch job (Type=oneshot) is activating for as long as it runs.
+    return "" if queue.kind.endswith("outgoing") else "starting"
 
 
 def _is_at_known_limit(queue: StalledQueue, configs: ServerConfigs, other_facts: JoinedFacts) -> bool:
@@ -68,21 +78,22 @@ def _assign_to_activated_service(queue: StalledQueue, units: UnitsFacts) -> Stal
             "process": socket_unit.service.removesuffix(".service"),
             "unit": socket_unit.service,
             "obstacle": "starting",
+            "unit_starting": True,
             "stalled_seconds": max(queue.seconds, float(queue.longest_wait)),
         }
     )
 
 
-def _find_obstacle(
-    queue: StalledQueue, flags: Collection[str], *, is_unit_starting: bool, is_at_limit: bool
-) -> Obstacle:
+def _find_obstacle(queue: StalledQueue, flags: Collection[str], transition: Obstacle, *, is_at_limit: bool) -> Obstacle:
     """The first explanation that applies. The state of the threads is stronger evidence than that of the sockets."""
     for flag, obstacle in _OBSTACLE_BY_STATE.items():
         if flag in flags:
             return obstacle
+    if transition == "stopping":
+        return transition
     if queue.deadlocked:
         return ""
-    if is_unit_starting or _may_be_loading(queue):
+    if transition == "starting" or _may_be_loading(queue):
         return "starting"
     if _has_only_busy_workers(queue):
         return "workers"
@@ -91,6 +102,9 @@ def _find_obstacle(
     for flag, obstacle in _OBSTACLE_BY_WAIT.items():
         if flag in flags:
             return obstacle
+    # A collector whose own queue is full waits for room, with a timeout. A restart would lose that queue.
+    if "collecting" in flags and "polling" in flags:
+        return "back-pressure"
     # A sleep() ends, unlike a deadlock, and no client has given up on these requests yet.
     is_still_awaited = _has_request_in_progress(queue) and queue.accepted == queue.connections
     return "workers" if "sleeping" in flags and is_still_awaited and queue.affects_service else ""

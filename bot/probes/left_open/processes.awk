@@ -46,11 +46,14 @@ function sample_threads(sample,   pid, files, command, part, path, line) {
     started[pid] = part[20] / 100
   }
   if (files == "") return
-  command = "for file in" files "; do echo $file; done | xargs grep -sHE '^(State|[a-z]*_ctxt_switches):'"
+  command = "for file in" files "; do echo $file; done | xargs grep -sHE '^(State|[a-z]*_ctxt_switches):"
+  # A JVM has this thread only while a debugger is attached. It suspends its threads itself, so their state is S.
+  command = command "|^Name:.JDWP Command Re$'"
   while ((command | getline) > 0) {
     split($1, part, "/")
     pid = part[3]
     if ($1 ~ /State:$/) states[pid, sample] = states[pid, sample] $2
+    else if ($1 ~ /Name:$/) has_debugger[pid] = 1
     else switches[pid, sample] += $2
   }
   close(command)
@@ -83,6 +86,7 @@ function read_waits(   pid, files, command, part, thread, function_name, operati
       operation = $3
       timeout = $5
       lock_waits[pid] += timeout == "0x0"
+      if (timeout ~ /^0x[1-9a-f]/) has_timed_wait[pid] = 1
       # Without FUTEX_PRIVATE_FLAG (0x80), another process may hold the lock and release it.
       if (operation ~ /8.$/) has_private_wait[pid] = 1
     }
@@ -142,6 +146,8 @@ function describe_process(pid, seconds,   flags, used_ticks) {
   if (used_ticks >= 10 * seconds || waits[pid] ~ /^ (hrtimer|do)_nanosleep $/) flags = flags ",busy"
   else if (lock_waits[pid] && !(pid in has_private_wait)) flags = flags ",busy"
   if (waits[pid] ~ /nanosleep/) flags = flags ",sleeping"
+  if (pid in has_timed_wait) flags = flags ",polling"
+  if (pid in has_debugger) flags = flags ",debugger"
   if (open_count[pid] >= 0.98 * file_limit(pid)) flags = flags ",exhausted"
   # The compiler may inline the cgroup freezer into get_signal.
   if (states[pid, 2] ~ /t/ || waits[pid] ~ /freezer|refrigerator/) flags = flags ",paused"

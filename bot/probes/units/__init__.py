@@ -44,6 +44,8 @@ class Unit(Facts):
     """Whether a stop or restart kills all of its processes. False with `KillMode=process` or `none`, as cron has."""
     starts_unchecked: bool = False
     """Whether systemd reports a successful start without waiting for it to be ready (`Type=simple`, `exec`, `idle`)."""
+    stopping: bool = False
+    """Whether systemd is stopping it (ActiveState is "deactivating")."""
 
 
 class SocketUnit(Facts):
@@ -170,6 +172,7 @@ def _parse_unit(block: str) -> Unit | SocketUnit | None:
         refuses_restart="yes" in (values.get("RefuseManualStart"), values.get("RefuseManualStop")),
         kills_children=values.get("KillMode") not in ("process", "none"),
         starts_unchecked=values.get("Type") in ("simple", "exec", "idle"),
+        stopping=values.get("ActiveState") == "deactivating",
     )
 
 
