@@ -56,7 +56,8 @@ def test_socket_leak_is_fixed_by_an_allowed_container_restart(engine: Engine, ne
     allow(engine, f"container.restart host {label}")
     (proposal,) = netdiag.diagnose(engine.machine, "socket-fds")["proposals"]
     assert (proposal["action"], proposal["with"]) == ("container.restart", {"container": label})
-    result = approve(netdiag, proposal["change"])
+    with clients(engine.machine, 8080, rate=5):
+        result = approve(netdiag, proposal["change"])
     assert (result["state"], result["effect"]) == ("done", "resolved"), result
     assert count_leaked(engine, "api") == 0
     engine.machine.sh("loginctl terminate-user netdiag || :")  # the container must not depend on netdiag's login
@@ -114,7 +115,8 @@ def test_containers_that_share_a_network_are_restarted_with_its_owner(engine: En
     report = netdiag.diagnose(engine.machine)
     assert only_cause(report)["id"] == "container-network-abandoned"
     (proposal,) = report["proposals"]
-    assert approve(netdiag, proposal["change"])["effect"] == "resolved"
+    with clients(engine.machine, 8080, rate=5):
+        assert approve(netdiag, proposal["change"])["effect"] == "resolved"
     assert_served(engine, 8080)
 
 

@@ -62,7 +62,8 @@ def test_a_finding_offers_to_start_an_expected_service(machine: Machine, netdiag
     netdiag.controller.sh(f"echo 'expect: {{programs: [store]}}' >>{netdiag.directory}/inventory/hosts.yaml")
     (fix,) = netdiag.diagnose(machine, "programs")["proposals"]
     result = netdiag.approve(fix["change"])
-    assert (result["state"], result["effect"]) == ("done", "resolved"), result
+    assert (result["state"], result["effect"]) == ("done", "not-measured"), result
+    assert "on :8081. Recovery is unconfirmed: no client was seen" in result["effect_note"]
     machine.wait_until("curl -fs 127.0.0.1:8081")
 
 

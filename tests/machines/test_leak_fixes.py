@@ -77,7 +77,7 @@ def test_the_offered_fix_frees_the_leaked_sockets(machine: Machine, netdiag: Net
     (proposal,) = netdiag.diagnose(machine, "socket-fds")["proposals"]
     assert proposal["action"] == action
     result = approve(netdiag, proposal["change"])
-    assert (result["state"], result["effect"]) == ("done", "resolved"), result
+    assert (result["state"], result["effect"]) == ("done", "not-measured"), result  # it has no clients
     assert count_leaked(machine) == 0
 
 

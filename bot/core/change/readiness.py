@@ -64,6 +64,8 @@ class ListenerState:
     """The peers of the open connections that the service has accepted and read."""
     unread: frozenset[str] = frozenset()
     """The peers of the connections with unread data."""
+    half_closed: frozenset[str] = frozenset()
+    """The peers that have left before the service answered, as netdiag's test connection does."""
     closed: frozenset[str] = frozenset()
     """The peers of the connections that have ended in order, possibly before the change."""
     arrivals: int | None = None
@@ -135,10 +137,11 @@ def list_serving_listeners(earlier: WorkloadState, later: WorkloadState) -> list
 def _has_served(earlier: ListenerState | None, later: ListenerState) -> bool:
     if earlier is None:
         return bool(later.served)
-    if later.served or later.closed - earlier.closed - earlier.served or later.waiting < earlier.waiting:
+    newly_closed = later.closed - earlier.closed - earlier.served - earlier.half_closed
+    if later.served or newly_closed or later.waiting < earlier.waiting:
         return True
     # A short connection that the client closes leaves no socket behind, so only the counter shows it.
     if earlier.arrivals is None or later.arrivals is None or earlier.unread & later.unread:
         return False
-    queued = later.waiting - earlier.waiting + len(later.unread)
-    return later.arrivals - earlier.arrivals - len(later.unrelated - earlier.unrelated) - queued >= MIN_ARRIVALS
+    unserved = later.waiting - earlier.waiting + len(later.unread) + len(later.half_closed - earlier.half_closed)
+    return later.arrivals - earlier.arrivals - len(later.unrelated - earlier.unrelated) - unserved >= MIN_ARRIVALS

@@ -170,8 +170,9 @@ class Assessment:
 
     def _require_clients(self, state: SymptomState, reader: SymptomReader, watch: ReadinessWatch) -> SymptomState:
         doubt = state.doubt
-        is_about_service = "process" in reader.scope or reader.check.traffic is None
-        if watch.listeners and is_about_service:
+        is_about_server = bool(watch.listeners) and "process" in reader.scope
+        # Without `traffic`, nothing else can show a client. A service that was started may not be listening yet.
+        if is_about_server or (watch.baselines and reader.check.traffic is None):
             doubt = "" if _is_finding_served(reader.scope, watch) else NO_CLIENT
         elif not watch.baselines and (restart_note := describe_until_restart(self.steps[0])):
             return replace(state, effect=Effect.NOT_MEASURED, note=join_sentences(_UNCONFIRMED, restart_note))

@@ -5,7 +5,7 @@ It uses the listings of `show`, which are complete and which earlier gates have 
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -189,6 +189,10 @@ def _identify_container(name: str, snapshot: Snapshot) -> str | Unknown:
     return Unknown("; ".join(engines.unseen)) if engines.unseen else ""
 
 
+def _list_peers(rows: Iterable[Row]) -> frozenset[str]:
+    return frozenset("{} {}".format(*split_endpoint(row["peer"])) for row in rows)
+
+
 def _index_connections(rows: Sequence[Row]) -> Mapping[tuple[str, int], Sequence[Row]]:
     """The incoming TCP connections by namespace and port."""
     index: defaultdict[tuple[str, int], list[Row]] = defaultdict(list)
@@ -220,13 +224,14 @@ class _Traffic:
             return ListenerState(arrivals=self._count_arrivals(socket))
         rows = self.connections.get((socket.namespace, socket.listener.port), ())
         # A connection has no process while it is in the accept queue.
-        accepted = [row for row in rows if row["process"]]
+        accepted = [row for row in rows if row["state"] == "ESTAB" and row["process"]]
         return ListenerState(
             address=split_endpoint(socket.local)[0],
             pid=0 if socket.namespace == "host" else socket.pid,
-            served=frozenset(str(row["peer"]) for row in accepted if row["state"] == "ESTAB" and not row["recv_q"]),
-            unread=frozenset(str(row["peer"]) for row in accepted if row["recv_q"]),
-            closed=frozenset(str(row["peer"]) for row in rows if row["state"] in _CLOSED_STATES),
+            served=_list_peers(row for row in accepted if not row["recv_q"]),
+            unread=_list_peers(row for row in accepted if row["recv_q"]),
+            half_closed=_list_peers(row for row in rows if row["state"] == "CLOSE-WAIT"),
+            closed=_list_peers(row for row in rows if row["state"] in _CLOSED_STATES),
             arrivals=self._count_arrivals(socket),
             unrelated=frozenset(
                 f"{port} {row['peer']}"

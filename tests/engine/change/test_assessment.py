@@ -72,6 +72,10 @@ async def test_a_slow_start_is_awaited_and_each_stage_is_reported_once(tmp_path)
     assert notes == ["shop.service is not running", "shop.service is not listening on :80"]
 
 
+async def test_a_service_that_was_started_and_has_no_port_yet_is_not_fixed(tmp_path):
+    assert (await apply_fix(RestartHarness(tmp_path, STARTING, before=STOPPED))).effect is Effect.NOT_MEASURED
+
+
 async def test_a_failed_unit_is_reported_before_the_deadline(tmp_path):
     details = UnitDetailsFacts(units={SHOP.name: UnitDetails(name=SHOP.name, state="failed")})
     harness = RestartHarness(tmp_path, build_snapshot(invocation="", unit_details=(details,)))

@@ -67,6 +67,12 @@ CLIENTS = {
     "a connection that has ended": ([], [CLOSED], 0, True),
     "one that had ended before": ([CLOSED], [CLOSED], 0, False),
     "a local client's end": ([], ["tcp TIME-WAIT 0 0 127.0.0.1:40001 127.0.0.1:80 -"], 0, True),
+    "a test connection that is closed late": (
+        ["tcp CLOSE-WAIT 1 0 [::ffff:127.0.0.1]:80 [::ffff:127.0.0.1]:40001 shop[10]"],
+        ["tcp TIME-WAIT 0 0 127.0.0.1:40001 127.0.0.1:80 -"],
+        0,
+        False,
+    ),
     "the same port on another host": ([], ["tcp TIME-WAIT 0 0 10.0.0.1:40001 10.0.0.7:80 -"], 0, False),
     "short connections": ([SSHD], [SSHD], 9, True),
     "short connections, perhaps to another server": ([tcp("*:25", "exim[7]")], [tcp("*:25", "exim[7]")], 9, False),
