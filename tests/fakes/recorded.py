@@ -103,8 +103,8 @@ class ReplayObserver:
         self._real = Observer(self._shell, clock, catalog())  # type: ignore[arg-type]
         self._parsed: dict[tuple[str, tuple[str, ...]], Snapshot] = {}
         self._snapshots: dict[tuple[str, str, tuple[str, ...]], VisitResult] = {}
-        self._state: dict[int, str] = {}
-        """By the identity of a visit's outcomes, which stay the same when a run adds the stored totals to it."""
+        self._state: dict[str, str] = {}
+        """The state of each host at its latest visit."""
         self.reports: dict[tuple[str, str], HostReport] = {}
         """The cached report for each (host, state)."""
 
@@ -122,7 +122,7 @@ class ReplayObserver:
                 self._parsed[key[1:]] = parsed
             result = replace(self._parsed[key[1:]], host=host.name, labels=host.labels, groups=host.groups)
             self._snapshots[key] = result
-            self._state[id(result.outcomes)] = state
+        self._state[host.name] = state
         return self._snapshots[key]
 
     def evaluate(
@@ -134,7 +134,7 @@ class ReplayObserver:
         """
         if isinstance(result, HostFailure):
             return diagnose_host(host, result, playbooks, params)
-        key = (host.name, self._state[id(result.outcomes)])
+        key = (host.name, self._state[host.name])
         if key not in self.reports:
             report = diagnose_host(host, result, playbooks, params)
             self.reports[key] = report.model_copy(update={"measures": (), "settings": SETTINGS})
