@@ -15,7 +15,7 @@ _LINE_WITH_HASH = re.compile(r"^.* # .*", re.MULTILINE)
 _CODE_AND_COMMENT = re.compile(r"""((?:[^'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*?) +# .*""")
 """A line whose comment begins outside of any quotes."""
 _DOCSTRING = re.compile(r'^ *""".*?"""\n', re.MULTILINE | re.DOTALL)
-_PYTHON_INDENT = 4
+_INDENT = re.compile(r"^ +", re.MULTILINE)
 
 
 def compact_script(script: str) -> str:
@@ -40,12 +40,14 @@ def _compact_lines(text: str) -> str:
 
 
 def _compact_python(program: str) -> str:
-    """One space remains for each level of indentation."""
+    """One space remains for each level of indentation. The program may be compact already."""
+    program = _DOCSTRING.sub("", program)
+    indent_width = min(map(len, _INDENT.findall(program)), default=1)
     lines = []
-    for line in _DOCSTRING.sub("", program).split("\n"):
+    for line in program.split("\n"):
         code = line.lstrip(" ")
         if code and not code.startswith("#"):
-            level = (len(line) - len(code)) // _PYTHON_INDENT
+            level = (len(line) - len(code)) // indent_width
             lines.append(f"{' ' * level}{code}\n")
     return _remove_trailing_comments("".join(lines))
 

@@ -62,6 +62,7 @@ def test_python_programs_keep_their_meaning() -> None:
     programs["probes/flow_capture/host/print_filters.py"] = BUILD_FILTERS
     for name, program in programs.items():
         assert dump_python(compact_script(program)) == dump_python(program), name
+        assert compact_script(compact_script(program)) == compact_script(program), name
 
 
 def test_no_python_program_of_a_visit_loses_its_indentation() -> None:
