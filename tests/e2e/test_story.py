@@ -270,3 +270,32 @@ def test_a_sweep_posts_a_digest_with_a_fix_that_includes_the_restart(
     assert_fits_on_phone(page, screenshot_dir, "digest", thread(page).locator("[data-ts]").first)
     if screenshot_dir:
         screenshot_thread(page, thread(page).locator("[data-ts]").first, screenshot_dir / "sweep.png")
+
+
+def diagnose_and_open_card(page: Page, demo: Demo) -> Locator:
+    Path(demo.info["inventory"], "sweeps.yaml").write_text("sweeps: {}\n")
+    await_clients(demo, failing=True)
+    act_as(page, "Alice Moreau")
+    send_command(page, "/netdiag node-3")
+    expect(page.get_by_role("log", name="Messages in")).to_contain_text("bob or carol")
+    act_as(page, "Bob Okafor")
+    open_thread(page)
+    return open_card(page)
+
+
+@pytest.fixture
+def _short_deadline(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("NETDIAG_READY_TIMEOUT", "25")
+
+
+@pytest.mark.usefixtures("_short_deadline")
+def test_a_server_that_does_not_come_back_is_down(page: Page, demo: Demo, screenshot_dir: Path | None) -> None:
+    card = diagnose_and_open_card(page, demo)
+    demo.ssh("node-3", """echo "COMMAND='sleep 600'" | sudo -n sh -c 'cat >>/etc/default/nginx'""")
+    click_and_confirm(page, card, "Approve")
+    expect(card).to_contain_text("nginx is not listening on :80; waiting until")
+    assert_fits_on_phone(page, screenshot_dir, "waiting", card)
+    messages = thread(page).locator("[data-ts]")
+    expect(messages.last).to_contain_text(re.compile("@Alice.*@Bob.*the service is down", re.IGNORECASE))
+    expect(messages.first.get_by_role("heading")).to_contain_text("the service is down")
+    assert_fits_on_phone(page, screenshot_dir, "down", card, messages.last)

@@ -463,8 +463,6 @@ cards:
     note: |
       node-3: the service is down after the change. Diagnose it again.
       @U0ALICE @U0BOB *node-3: the service is down after the change.* Diagnose it again.
-      *Now: *`shop.service` is not listening on :80.
-      *Change: *`net.core.somaxconn` 128 → 4096.
   no client was seen:
     record: {<<: *done, effect: not-measured, effect_note: "Recovery is unconfirmed: no client was seen."}
     says: |

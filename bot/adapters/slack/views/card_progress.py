@@ -166,6 +166,7 @@ WORDINGS: Mapping[str, Wording] = {
         "",
         _REQUESTER_AND_VOTERS,
         offers_rerun=True,
+        brief_reply=True,
     ),
     "unfinished": Wording(
         ("{host}: the change is only partly applied",),
