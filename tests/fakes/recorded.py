@@ -100,6 +100,7 @@ class ReplayObserver:
         self.visits = 0
         self._shell = ReplayShell()
         self.kubernetes = None
+        self.store = None
         self._real = Observer(self._shell, clock, catalog())  # type: ignore[arg-type]
         self._parsed: dict[tuple[str, tuple[str, ...]], Snapshot] = {}
         self._snapshots: dict[tuple[str, str, tuple[str, ...]], VisitResult] = {}

@@ -25,6 +25,13 @@
   input: tcp 6 59 SYN_RECV src=10.0.0.2 dst=10.0.1.2 packets=<N> src=10.0.1.2 dst=10.0.0.2 packets=<N+5>
   output: found
 
+# Supervisors of containers
+- {program: 'word[NR - 1]', input: "/srv\ndocker\nstart\n<N>", output: program=docker verb=start name=<N> cwd=/srv}
+- {program: function list_directives, input: "docker container\ndocker State Pid <N>", output: docker <N> -}
+- program: stops[++stop_count]
+  input: "Id=a.service\nInactiveExitTimestampMonotonic=<N>"
+  output: unit name=a.service InactiveExitTimestampMonotonic=<N>
+
 # Uploads
 - {program: 'NR <= known', vars: {known: 1}, input: "a <N>\n@1 1\n@@@<N>", output: "a <N>\n@<N>"}
 
@@ -404,6 +411,11 @@
   vars: {kind: -t, service: "a:1", server: "b:2"}
   input: "before -> b:2 <N> <N> <N> <N> <N>\nafter -> b:2 <N> <N> <N> <N> <N>\nentry complete\ntable TCP a:1 rr\ntable -> b:2 Masq 1 0 0"
   output: idle 0 last 0 -
+- program: for (tested in tests)
+  vars: {kind: -t, service: "a:1", server: "b:2", target: t}
+  input: "before -> b:2 <N> <N> <N> <N> <N>\nafter -> b:2 <N> <N> <N> <N> <N>\nentry complete\ntable TCP a:1 rr\ntable -> b:2 Masq 1 0 0"
+  output: "tests t untested 0 0\nidle 0 last 0 -"
 
 # Others
+- {program: '(acceptor|held) / && $NF > 0 && !seen', input: "held 80 <N>\nacceptor 80 <N>", output: <N>}
 - {program: 'print "listed", $1', input: "ip_vs <N>", output: listed ip_vs}

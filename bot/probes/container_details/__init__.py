@@ -30,11 +30,10 @@ SCRIPT = UNPRIVILEGED + read_script(
     "inspect.sh",
     FIND_ENGINES=container_engine.GATHER.extra_script,
     READ_ENGINES=container_engine.build_reader(_CONTAINER_PATHS),
-    READ_CLIENT=READ_CLIENT,
+    DESCRIBE_CLIENT=read_script(__name__, "read_client.sh", READ_CLIENT=READ_CLIENT),
     READ_PERSISTENCE=READ_PERSISTENCE,
     REDUCE_CONTAINERS=REDUCE_CONTAINERS,
-    REDUCE_UNITS=REDUCE_UNITS,
-    SHOW_UNITS=read_script(__name__, "show_units.sh"),
+    SHOW_UNITS=read_script(__name__, "show_units.sh", REDUCE_UNITS=REDUCE_UNITS),
     MAX_USERS=container_engine.MAX_USERS,
     MAX_USER_BYTES=container_engine.MAX_USER_BYTES,
 )

@@ -31,7 +31,7 @@ read_persistence() {
 
 # Prints each running container, and the monitor of those that Podman runs.
 print_containers() {
-  (eval "$READ_ENGINES") 4>/dev/null | awk "$REDUCE_CONTAINERS" | while read -r engine pid directives fields; do
+  (eval "$READ_ENGINES") | awk "$REDUCE_CONTAINERS" | while read -r engine pid directives fields; do
     [ "$engine" != unread ] || echo unread
     [ -n "$pid" ] && read_process "$pid" || continue
     persists=
@@ -49,8 +49,7 @@ print_clients() {
     [ "/proc/$pid/ns/pid" -ef /proc/self/ns/pid ] && read_process "$pid" || continue
     case $cgroup in *.service | *.service/* | *snap.docker*) ;; *) continue ;; esac
     case $terminal:$cgroup in [!0]*:/user.slice/*) continue ;; esac
-    command=$(run_as_process "$pid" 'read_arguments; make_absolute .; make_printable "$absolute"
-      printf "%s\n" "$printable" "$arguments" | awk "$1"' "$READ_CLIENT") || command=verb=unread
+    command=$(run_as_process "$pid" "$DESCRIBE_CLIENT") || command=verb=unread
     [ -z "$command" ] || [ ! -d "/proc/$pid" ] ||
       printf 'client pid=%s started=%s cgroup=%s %.2000s\n' "$pid" "$started" "$cgroup" "${command%%[!\ -~]*}"
   done
@@ -68,6 +67,8 @@ print_stores() {
 # Arguments: a uid or "system".
 mark_units() { sed -nE "s/^(unit|stop) /&manager=$1 /p"; }
 
+# The records that $READ_ENGINES writes belong to `container_engine`.
+exec 4>/dev/null
 PLAN=$(eval "$FIND_ENGINES")
 [ -n "$PLAN" ] && cd / || exit 0
 processes=$(print_containers)
@@ -77,11 +78,11 @@ print_stores redis '(redis|valkey)-server'
 processes=$(printf '%s\n' "$processes" && print_clients)
 printf '%s\n' "$processes"
 [ -d /run/systemd/system ] || exit 0
-units=$(sh -c "$SHOW_UNITS" sh system "$REDUCE_UNITS") || exit
+units=$(sh -c "$SHOW_UNITS" sh system) || exit
 printf '%s\n' "$units" | mark_units system
 for uid in $(printf '%s\n' "$processes" |
   sed -nE 's|^[a-z]+ pid=[0-9]+ (started=[0-9]+ )?cgroup=/user.slice/user-([0-9]+).slice/user@.*|\2|p' |
   sort -u | head -n "$MAX_USERS"); do
-  units=$(run_as "$uid" "$UNUSED_GROUP" host "$SHOW_UNITS" "$uid" "$REDUCE_UNITS" </dev/null 6>&-)
+  units=$(run_as "$uid" "$UNUSED_GROUP" host "$SHOW_UNITS" "$uid" </dev/null 6>&-)
   printf "%.${MAX_USER_BYTES}s\n" "$units" | mark_units "$uid"
 done

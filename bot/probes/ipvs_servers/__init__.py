@@ -136,12 +136,16 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IpvsServers
 
 
 REPORT_TESTS = read_script(__name__, "report_tests.awk")
-_TEST_SERVER = JUDGE_USE + read_script(__name__, "test_server.sh", REPORT_TESTS=REPORT_TESTS, READ_OPTIONS=READ_OPTIONS)
 
 PROBE = Probe(
     name="ipvs_servers",
     question="Is this IPVS real server in use?",
-    script=read_script(__name__, "test_servers.sh", TEST_SERVER=_TEST_SERVER),
+    script=read_script(
+        __name__,
+        "test_servers.sh",
+        TEST_SERVER=JUDGE_USE
+        + read_script(__name__, "test_server.sh", REPORT_TESTS=REPORT_TESTS, READ_OPTIONS=READ_OPTIONS),
+    ),
     parse=parse,
     facts=IpvsServersFacts,
     root=True,

@@ -125,6 +125,7 @@ def test_every_probe_parameter_and_its_source_module_are_covered_by_tests() -> N
     sources = {file.parent.name if file.stem == "__init__" else file.stem for file in modules}
     assert sources == {
         "rp_filter_senders",
+        "client_traffic",
         "flow",
         "expected_paths",
         "flow_attempts",
