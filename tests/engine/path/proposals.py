@@ -26,6 +26,7 @@ from bot.engine.path.service import PathService
 from tests.engine.path.network import ADDRESSES, NamespaceShell, Network
 from tests.fakes.approval import ALICE, BOB, DAVE, make_slack_account
 from tests.fakes.changes import FakeDirectory, FakePolicySource
+from tests.fakes.history import MemoryHistory
 from tests.fakes.store import MemoryStore
 
 PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
@@ -61,7 +62,7 @@ class Bots:
         change_service = ChangeService(
             store=self.store, policy=self.policy, directory=FakeDirectory(), shell=shell, clock=self.clock,
             inventory=inventory, actions=action_catalog, playbooks=playbooks, observer=observer,
-            paths=PathService(inventory, playbooks, observer, self.clock),
+            paths=PathService(inventory, playbooks, observer, self.clock), history=MemoryHistory(store=self.store),
             layout=HostLayout(ledger=str(self.ledgers / "ledger"), lock=str(self.ledgers / "lock")),
         )  # fmt: skip
         return OperationsService(inventory, playbooks, observer, self.store, change_service, self.clock)
