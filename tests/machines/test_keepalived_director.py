@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
-from bot.core.change.approval import ChangeState, Effect
-from bot.core.report.report import Finding
+from bot.core.change.approval import ChangeRecord, ChangeState, Effect
+from bot.core.report.report import Finding, HostReport
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from tests.lab.conftest import lab
@@ -78,6 +78,15 @@ class Director:
     async def serves_everyone(self) -> bool:
         return await count_responses(self.fleet, 7000) == {"hello": 8}
 
+    async def apply_with_clients(self, report: HostReport, finding_id: str) -> ChangeRecord:
+        """A fix is reported as successful only if clients are seen."""
+        async with asyncio.TaskGroup() as tasks:
+            apply_task = tasks.create_task(self.netdiag.apply_fix(report, finding_id))
+            while not apply_task.done():
+                await count_responses(self.fleet, 7000, count=2)
+                await asyncio.sleep(0.5)
+        return apply_task.result()
+
     async def finding(self, name: str) -> Finding:
         return get_finding(await self.netdiag.diagnose("lb-1", "ipvs"), name)
 
@@ -103,7 +112,7 @@ async def test_a_configured_server_returns_on_restart_until_its_block_is_deleted
     report = await director.netdiag.diagnose("lb-1", "ipvs")
     proposal = get_proposal(report, "ipvs-stale-real-server")
     assert proposal.impact.endswith("keepalived puts it back on restart")
-    record = await director.netdiag.apply_fix(report, "ipvs-stale-real-server")
+    record = await director.apply_with_clients(report, "ipvs-stale-real-server")
     assert f"{INCLUDED_CONFIG}:9" in record.change.plan.keep
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     await director.sh(RELOAD)
@@ -136,7 +145,7 @@ async def test_a_removal_is_not_reported_as_a_fix_if_the_health_check_puts_the_s
 async def test_a_server_with_inhibit_on_failure_is_drained_and_left_to_keepalived(director: Director) -> None:
     await director.start(STALE_SERVER_BLOCK % f"inhibit_on_failure\n{CHECK}")
     report = await director.netdiag.diagnose("lb-1", "ipvs")
-    record = await director.netdiag.apply_fix(report, "ipvs-stale-real-server")
+    record = await director.apply_with_clients(report, "ipvs-stale-real-server")
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     assert await director.stale_weight() == "0"
     assert await director.serves_everyone()
@@ -181,7 +190,7 @@ async def test_advised_config_line_makes_the_ipvs_timeout_persistent(
     await director.start(setting=setting)
     await faults.inject_fault(director.fleet, "long-fin-timeout")
     report = await director.netdiag.diagnose("lb-1", "ipvs")
-    record = await director.netdiag.apply_fix(report, "ipvs-tcpfin-timeout-long")
+    record = await director.apply_with_clients(report, "ipvs-tcpfin-timeout-long")
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     plan = record.change.plan
     assert ("keepalived resets them on reload" in plan.keep) == bool(setting)
@@ -214,7 +223,7 @@ async def test_a_restart_restores_a_healthy_server_that_is_missing(director: Dir
     await director.sh(removal)
     assert not await director.serves_everyone()
     report = await director.netdiag.diagnose("lb-1", "ipvs")
-    record = await director.netdiag.apply_fix(report, "ipvs-no-real-servers")
+    record = await director.apply_with_clients(report, "ipvs-no-real-servers")
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     assert await director.serves_everyone()
 
