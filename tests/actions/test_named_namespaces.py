@@ -10,7 +10,7 @@ from bot.core.change.change_request import NotProposed
 from bot.core.change.readable import list_readable_commands
 from tests.actions.live_host import GATE, OLDER_GATE, ROOT_MODE, LiveHost, open_live_host
 from tests.fakes.approval import POLICY
-from tests.fakes.host import wait_until
+from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.needs("root", "namespaces", "git", "ip", "ss", "sysctl")
 SOMAXCONN = "net.core.somaxconn"

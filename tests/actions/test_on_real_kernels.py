@@ -28,7 +28,8 @@ from tests.actions.real_kernel import (
     read_start_time,
     space,
 )
-from tests.fakes.host import FileHost, wait_until
+from tests.fakes.host import FileHost
+from tests.support.waiting import wait_until
 
 __all__ = ["space"]
 

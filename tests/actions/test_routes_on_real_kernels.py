@@ -13,7 +13,8 @@ from bot.probes._shared.ssh_connection import SshConnection
 from bot.probes.netns import Namespace
 from tests.actions.real_kernel import space
 from tests.actions.routed_host import plan_action, read_net_config, run_in_netns
-from tests.fakes.host import FileHost, wait_until
+from tests.fakes.host import FileHost
+from tests.support.waiting import wait_until
 
 __all__ = ["space"]
 pytestmark = pytest.mark.needs("root", "ethtool")

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.actions.live_host import GATE, NAME, OLDER_GATE, ROOT_MODE, LiveHost, open_live_host
-from tests.fakes.host import wait_until
+from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.needs("root", "namespaces", "git", "ip", "ss", "sysctl", "tc")
 ACTIONS = ("sysctl.set", "link.set", "route.add", "route.delete", "route.replace", "rule.add", "rule.delete")

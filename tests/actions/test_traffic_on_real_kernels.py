@@ -15,8 +15,9 @@ from bot.core.change.host_response import Applied, FailedOnHost, HostResponse
 from bot.probes.netns import Namespace
 from tests.actions.real_kernel import NO_SSH_CONNECTION, open_namespace, space
 from tests.actions.routed_host import plan_action, read_logins, read_net_config, run_in_netns
-from tests.fakes.host import FileHost, wait_until
+from tests.fakes.host import FileHost
 from tests.shells import SHELLS
+from tests.support.waiting import wait_until
 
 __all__ = ["space"]
 pytestmark = pytest.mark.needs("root", "sshd")

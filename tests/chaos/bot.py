@@ -18,6 +18,7 @@ from bot.engine.ports.hosts import ProgramOutput
 from bot.engine.ports.store import Admit, Decide, StoreUnavailable
 from tests.chaos.host import ACTION
 from tests.chaos.moments import STAGE_AFTER_PROGRAM, STAGE_OF_EVENT, Stage
+from tests.support.waiting import async_wait_until
 
 CONFIRM_WITHIN_SECONDS = 10
 """Seconds until a host rolls back an unconfirmed change. Half of the usual time: many trials wait for it."""
@@ -95,8 +96,7 @@ class Bot:
     async def end(self) -> None:
         """Remove what is left of a killed process."""
         await self.kill()
-        while self.pending_calls:
-            await asyncio.sleep(0.01)
+        await async_wait_until(lambda: not self.pending_calls)
         while pending := [task for task in self._tasks if not task.done()]:
             for task in pending:  # the worker waits for its changes at the first cancellation, and ends at the second
                 task.cancel()

@@ -10,7 +10,7 @@ import yaml
 from tests.containers.advice import quoted_code
 from tests.containers.machine import EngineMachine
 from tests.machines.machine import Result
-from tests.machines.network import wait_for
+from tests.support.waiting import wait_until
 
 ENGINE_KINDS = ("docker", "podman", "rootless")
 ROOTLESS_USER = "dev"
@@ -98,7 +98,7 @@ class Engine:
 
     def wait_for_listener(self, container: str, port: int) -> None:
         check_command = f"{self.program} exec {container} ss -Hltn sport = :{port} | grep ."
-        wait_for(lambda: self.run(check_command).status == 0, f"{container} to listen on port {port}")
+        wait_until(lambda: self.run(check_command).status == 0, f"{container} to listen on port {port}")
 
     def wait_for_requests(self, container: str, outcome: str) -> None:
         """Wait until five new requests in a row of a `get` container have this outcome: `ok` or `failed`."""
@@ -108,4 +108,4 @@ class Engine:
             latest = self.cli(f"logs {container}").splitlines()[initial_line_count:][-5:]
             return sum(line.startswith(outcome) for line in latest) == 5
 
-        wait_for(has_outcome, f"five requests of {container} that are {outcome}", within=60)
+        wait_until(has_outcome, f"five requests of {container} that are {outcome}", seconds=60)

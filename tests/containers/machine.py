@@ -8,7 +8,8 @@ from pathlib import Path
 
 from tests.containers.root import FIRST_ID, ID_COUNT, engine_root
 from tests.machines.machine import Machine
-from tests.machines.network import DNS_SERVER, GATEWAY, Network, wait_for
+from tests.machines.network import DNS_SERVER, GATEWAY, Network
+from tests.support.waiting import wait_until
 
 PREPARE_SCRIPT = """
 mkdir -p {place}; cd {place}; mkdir upper work root data; chown {owner} upper data
@@ -68,7 +69,7 @@ class EngineMachine(Machine):
         script = f"chown -R {FIRST_ID}:{FIRST_ID} {cgroup}; echo 0 >{cgroup}/cgroup.procs; exec {shlex.join(boot)}"
         argv = [*self.network.enter(), "sh", "-ec", f"exec >{self._directory}/console 2>&1; {script}"]
         self._supervisor = subprocess.Popen(argv, stdin=subprocess.DEVNULL)
-        wait_for(self._is_up, f"{self.name} to boot")
+        wait_until(self._is_up, f"{self.name} to boot")
         assert self.run("test -w /proc/sys/kernel/panic").status, f"{self.name} could set machine-wide sysctls"
         self._connect()
 

@@ -7,7 +7,8 @@ from tests.containers.engine import WORKLOAD, Engine
 from tests.containers.site import API_HOSTNAME, only
 from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
-from tests.machines.network import DNS_SERVER, wait_for
+from tests.machines.network import DNS_SERVER
+from tests.support.waiting import wait_until
 
 BRIDGES = {"docker": "docker0", "podman": "podman0"}
 DROP_FORWARDED = (
@@ -24,7 +25,7 @@ def diagnose_under_load(engine: Engine, netdiag: Netdiag, *playbooks: str) -> Re
 
 def wait_until_served(engine: Engine) -> None:
     with clients(engine.machine, 8080, rate=10, timeout=3) as load:
-        wait_for(lambda: not load.measure(1).failed, "the clients to be served", within=30)
+        wait_until(lambda: not load.measure(1).failed, "the clients to be served", seconds=30)
 
 
 @only("docker", "podman")

@@ -3,13 +3,11 @@
 Host state is read without SSH (`Fleet.exec`), so that verification does not depend on the code under test.
 """
 
-import asyncio
 import shutil
-from collections.abc import AsyncIterator, Callable, Coroutine
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 from bot.app import App, open_app
 from bot.core.change.approval import ChangeRecord, Declined, Transitioned
@@ -81,14 +79,6 @@ class Deployment:
         """The audit log events of a change, in order."""
         entries = [entry async for entry in self.app.store.entries()]
         return [event.kind for entry in entries if (event := entry.event()).change == change]
-
-
-async def wait_until(
-    condition: Callable[[], Coroutine[Any, Any, bool]], seconds: float = 60.0, every: float = 0.05
-) -> None:
-    async with asyncio.timeout(seconds):
-        while not await condition():
-            await asyncio.sleep(every)
 
 
 @asynccontextmanager

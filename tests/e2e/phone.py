@@ -1,7 +1,6 @@
 """The demo in a browser of the size of a phone."""
 
 import re
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -48,13 +47,6 @@ class Phone:
     def screenshot(self, name: str) -> None:
         if self.screenshot_dir:
             self.page.screenshot(path=self.screenshot_dir / f"tour-{name}.png")
-
-
-def wait_until(condition: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + TIMEOUT_MS / 1000
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(1)
 
 
 @pytest.fixture

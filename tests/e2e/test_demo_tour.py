@@ -6,8 +6,9 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import Demo
-from tests.e2e.phone import Phone, phone, wait_until
+from tests.e2e.phone import Phone, phone
 from tests.e2e.story import PHONE, TIMEOUT_MS, await_clients, browser, click_and_confirm  # noqa: F401
+from tests.support.waiting import wait_until
 
 __all__ = ["phone"]
 

@@ -10,7 +10,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.core.change.approval import ChangeState
-from tests.e2e.deployment import Deployment, wait_until
+from tests.e2e.deployment import Deployment
+from tests.support.waiting import async_wait_until
 
 pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 
@@ -27,7 +28,7 @@ async def test_host_cut_off_after_the_write_rolls_back_automatically(
     await deployment.fleet.reconnect("node-3")
     await apply_task
     _advance_past_leases(deployment, monkeypatch)
-    await wait_until(lambda: _is_settled(deployment, proposal.change), every=0.5)
+    await async_wait_until(lambda: _is_settled(deployment, proposal.change), every=0.5)
     record = await deployment.record(proposal.change)
     assert record.state is ChangeState.REVERTED, (record.state, record.reason)
     assert (await deployment.events(proposal.change)).count("IntentWritten") == 1
@@ -54,16 +55,16 @@ async def test_change_of_a_killed_bot_is_settled_from_the_host_and_not_resent(
         sys.executable, "-c", code, proposal.change, env=environment, stdout=subprocess.DEVNULL
     )
     try:
-        await wait_until(lambda: _has_state(deployment, proposal.change, ChangeState.INTENT), every=0.01)
+        await async_wait_until(lambda: _has_state(deployment, proposal.change, ChangeState.INTENT), every=0.01)
     finally:
         if bot.returncode is None:
             bot.send_signal(signal.SIGKILL)
         await bot.wait()
     assert bot.returncode == -signal.SIGKILL
-    await wait_until(lambda: _has_no_other_logins(deployment, own_logins), every=0.1)
+    await async_wait_until(lambda: _has_no_other_logins(deployment, own_logins), every=0.1)
     # The next bot: it finds the intent, waits until the host itself would refuse, and asks the host what happened.
     _advance_past_leases(deployment, monkeypatch)
-    await wait_until(lambda: _is_settled(deployment, proposal.change), every=0.5)
+    await async_wait_until(lambda: _is_settled(deployment, proposal.change), every=0.5)
     record = await deployment.record(proposal.change)
     actual_somaxconn = await deployment.read_somaxconn()
     assert record.state in {ChangeState.DONE, ChangeState.FAILED, ChangeState.REVERTED}, (record.state, record.reason)

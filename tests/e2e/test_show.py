@@ -8,8 +8,9 @@ import yaml
 from playwright.sync_api import Locator, expect
 
 from tests.e2e.conftest import Demo
-from tests.e2e.phone import Phone, phone, wait_until  # noqa: F401
+from tests.e2e.phone import Phone, phone  # noqa: F401
 from tests.e2e.story import TIMEOUT_MS, browser, send_command  # noqa: F401
+from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.needs("browser", "fleet:ipvs", "ssh"), pytest.mark.slow]
 LOG_ERRORS = 'for _ in 1 2 3 4; do echo "$(date "+%F %T") connect to 10.7.0.2:5432: Connection refused"; done'
@@ -61,7 +62,7 @@ def test_a_recheck_clears_the_symptoms_in_a_digest(sweep: dict[str, str], phone:
         page.wait_for_timeout(3000)
         return "balancers" in page.locator("body").inner_text()
 
-    wait_until(has_reloaded)
+    wait_until(has_reloaded, every=1)
     digest = ask(phone, "sweep balancers now", "the balancers sweep", "digest")
     expect(digest).to_contain_text(re.compile("IPVS is still sending.*Symptoms.*client-1", re.DOTALL))
     digest.get_by_role("button", name="view thread").click()

@@ -35,8 +35,8 @@ from tests.e2e.machine import (
     set_up,
 )
 from tests.e2e.manual import CHECKOUT_COMMAND, ROOT, Operator, find_command
-from tests.fakes.host import wait_until
 from tests.needs import explain_unmet
+from tests.support.waiting import wait_until
 
 INSTALL = {
     "pipx": (("install.md", "pipx install"), ("install.md", "pipx inject netdiag-fleet asyncpg")),

@@ -5,7 +5,7 @@ import shutil
 import signal
 import subprocess
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -21,6 +21,7 @@ from bot.core.change.host_program import (
 )
 from bot.core.change.host_response import HostResponse, parse_response
 from bot.core.report.report import Risk
+from tests.support.waiting import wait_until
 
 NONCE = "5ca1ab1e5ca1ab1e"
 
@@ -31,16 +32,6 @@ TOOLS = (
 """What the programs need, and what they lock with."""
 
 WRITE_SCRIPT = 'printf "%s\\n" "$1" >"$2" && printf "%s\\n" "$1" >>"$2.log"'
-
-
-def wait_until(condition: Callable[[], object], description: str, seconds: float = 30.0) -> None:
-    """Wait for something that must happen. The test fails if it does not happen in a long time."""
-    deadline = time.monotonic() + seconds
-    pause = 0.01
-    while not condition():
-        assert time.monotonic() < deadline, f"never came: {description}"
-        time.sleep(pause)
-        pause = min(pause * 1.5, 0.1)
 
 
 @dataclass
@@ -174,7 +165,7 @@ class FileHost:
 
     def wait_until_idle(self, change: Change) -> None:
         """Wait until nothing of the change still runs on the host."""
-        wait_until(lambda: self.find_rollback_pid(change) is None, "the automatic revert ends")
+        wait_until(lambda: self.find_rollback_pid(change) is None, "the automatic revert ends", 30)
 
     def stop_reverts(self) -> None:
         """End every automatic rollback that still waits, as a reboot does."""

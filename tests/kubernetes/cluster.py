@@ -14,8 +14,9 @@ from typing import Any
 
 from tests.kubernetes import node_files
 from tests.kubernetes.roots import NODE_ROOT_ID, node_root, programs
-from tests.machines.network import BRIDGE_SCRIPT, GATEWAY, SUBNET, UNSHARE, wait_for
+from tests.machines.network import BRIDGE_SCRIPT, GATEWAY, SUBNET, UNSHARE
 from tests.machines.roots import remove_tree
+from tests.support.waiting import wait_until
 
 HERE = Path(__file__).parent
 ADDRESSES = {"node-1": f"{SUBNET}.11", "node-2": f"{SUBNET}.12"}
@@ -144,7 +145,7 @@ class Cluster:
             "--tls-private-key-file=pki/apiserver.key", "--service-account-issuer=https://kubernetes.default.svc",
             "--service-account-key-file=pki/sa.pub", "--service-account-signing-key-file=pki/sa.key",
         )  # fmt: skip
-        wait_for(lambda: self.kubectl("get", "service/kubernetes", check=False), "the API server", 300)
+        wait_until(lambda: self.kubectl("get", "service/kubernetes", check=False), "the API server", 300)
         client = ("--kubeconfig=pki/super-admin.conf", "--leader-elect=false", "--secure-port=0")
         controllers = "deployment,replicaset,endpointslice,serviceaccount,serviceaccount-token,garbagecollector"
         self.start(
@@ -187,7 +188,7 @@ class Cluster:
         self.kubectl("wait", "--for=condition=Ready", "node/node-1", "--timeout=300s")
 
     def _wait_for_process(self, pattern: str) -> str:
-        return wait_for(lambda: self.run("pgrep", "-of", pattern, check=False).stdout, pattern).strip()
+        return wait_until(lambda: self.run("pgrep", "-of", pattern, check=False).stdout, pattern).strip()
 
     def start_guest(self) -> None:
         """Boot node-2. Its kubelet is left out, because a pod takes minutes to start under User-Mode Linux."""
@@ -238,7 +239,7 @@ class Cluster:
         ).stdout
 
     def _wait_for_login(self, node: str) -> None:
-        wait_for(lambda: self.run_on(node, "echo up", check=False), f"sshd on {node}", 300)
+        wait_until(lambda: self.run_on(node, "echo up", check=False), f"sshd on {node}", 300)
         self.nodes.append(node)
 
     def stop_proxy(self, node: str) -> None:

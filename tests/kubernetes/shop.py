@@ -5,7 +5,7 @@ from typing import Any
 
 from tests.kubernetes.cluster import Cluster
 from tests.kubernetes.roots import IMAGE
-from tests.machines.network import wait_for
+from tests.support.waiting import wait_until
 
 Manifest = dict[str, Any]
 
@@ -134,6 +134,6 @@ class Shop:
             return self.cluster.run_on("node-1", f"cat /var/log/containers/{app}-*_shop_client-*.log").splitlines()
 
         before = len(read_log())
-        lines = wait_for(lambda: len(new := read_log()[before:]) >= seconds and new, f"the log of {app}")
+        lines = wait_until(lambda: len(new := read_log()[before:]) >= seconds and new, f"the log of {app}")
         answered, failed = (sum(int(line.split()[column]) for line in lines) for column in (-2, -1))
         return answered, failed

@@ -10,7 +10,7 @@ from tests.kubernetes import shop as workloads
 from tests.kubernetes.answers import approve, diagnose, list_causes
 from tests.kubernetes.cluster import ADDRESSES, Cluster
 from tests.kubernetes.shop import Shop
-from tests.machines.network import wait_for
+from tests.support.waiting import wait_until
 
 LIMITS = "/etc/netdiag/limits"
 
@@ -34,14 +34,16 @@ def add_suggested_rules(cluster: Cluster) -> list[str]:
 
 
 def wait_for_recovery(shop: Shop, client: str) -> None:
-    wait_for(lambda: (counts := shop.watch_client(client, 4))[0] and not counts[1], "every request to be answered", 60)
+    wait_until(
+        lambda: (counts := shop.watch_client(client, 4))[0] and not counts[1], "every request to be answered", 60
+    )
 
 
 def test_container_restart_fixes_a_leak(cluster: Cluster, shop: Shop) -> None:
     shop.apply(*workloads.LEAK, workloads.client("viewers", workloads.LIVE, per_second=1))
-    wait_for(lambda: shop.watch_client("viewers", 1)[0], "the Service to answer")
+    wait_until(lambda: shop.watch_client("viewers", 1)[0], "the Service to answer")
     cluster.run_on("node-1", f"python3 /usr/local/bin/workload.py hang_up {workloads.LIVE} 80 300")
-    wait_for(lambda: shop.watch_client("viewers", 2)[1], "requests to fail")
+    wait_until(lambda: shop.watch_client("viewers", 2)[1], "requests to fail")
     (pod,) = shop.pods("live")
     name = f"{pod['metadata']['name']}_shop_{pod['spec']['containers'][0]['name']}"
     assert add_suggested_rules(cluster) == [f"allow container.restart host {name}"]

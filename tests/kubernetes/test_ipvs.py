@@ -11,7 +11,7 @@ from tests.kubernetes import shop as workloads
 from tests.kubernetes.answers import approve, connect_to_api, diagnose, list_causes, record
 from tests.kubernetes.cluster import ADDRESSES, Cluster
 from tests.kubernetes.shop import Shop
-from tests.machines.network import wait_for
+from tests.support.waiting import wait_until
 
 WEB = f"{workloads.WEB}:80"
 
@@ -65,7 +65,7 @@ def list_servers(cluster: Cluster, service: str) -> dict[str, str]:
 def request_prune(cluster: Cluster, service: str) -> tuple[str, str]:
     """Request the prune of an endpoint, without access to the Kubernetes API. Returns it, and netdiag's output."""
     cluster.write_inventory("node-2")
-    wait_for(lambda: len(list_servers(cluster, service)) == 2, f"the endpoints of {service}")
+    wait_until(lambda: len(list_servers(cluster, service)) == 2, f"the endpoints of {service}")
     server = min(list_servers(cluster, service))
     result = cluster.netdiag(
         "propose", "node-2", "ipvs.prune", f"service={service}", f"real_server={server}", "--reason=x"
@@ -99,7 +99,7 @@ def test_removal_that_kube_proxy_reverts_is_not_reported_as_done(cluster: Cluste
     assert f"remove {server}" in output
     with ThreadPoolExecutor() as pool:
         approval = pool.submit(approve, cluster, find_change(output))
-        wait_for(lambda: approval.done() or server not in list_servers(cluster, service), "the removal", 600)
+        wait_until(lambda: approval.done() or server not in list_servers(cluster, service), "the removal", 600)
         shop.apply(workloads.service("live", workloads.LIVE, "web"))  # any new Service makes kube-proxy sync
     result = approval.result()
     assert result["state"] == "failed"

@@ -11,7 +11,8 @@ from tests.kubernetes import shop as workloads
 from tests.kubernetes.answers import approve, diagnose, list_causes, record
 from tests.kubernetes.cluster import ADDRESSES, HERE, Cluster
 from tests.kubernetes.shop import Shop
-from tests.machines.network import GATEWAY, wait_for
+from tests.machines.network import GATEWAY
+from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.usefixtures("mode")
 
@@ -67,7 +68,9 @@ def test_overflow_is_one_cause_and_its_fix_serves_every_client(cluster: Cluster,
     (fix,) = host["proposals"]
     assert "allowedUnsafeSysctls" in fix["keep"]
     assert approve(cluster, fix)["state"] == "done"
-    wait_for(lambda: (counts := shop.watch_client("visitors"))[0] and not counts[1], "every request to be answered", 60)
+    wait_until(
+        lambda: (counts := shop.watch_client("visitors"))[0] and not counts[1], "every request to be answered", 60
+    )
     (after,) = shop.pods("images")
     assert after["status"]["podIP"] == before["status"]["podIP"]
     assert {item["name"]: item["restartCount"] for item in after["status"]["containerStatuses"]} == {
@@ -78,9 +81,9 @@ def test_overflow_is_one_cause_and_its_fix_serves_every_client(cluster: Cluster,
 
 def test_leak_in_pid_1_is_fixed_by_a_container_restart(cluster: Cluster, shop: Shop) -> None:
     shop.apply(*workloads.LEAK, workloads.client("viewers", workloads.LIVE, per_second=1))
-    wait_for(lambda: shop.watch_client("viewers", 1)[0], "the Service to answer")
+    wait_until(lambda: shop.watch_client("viewers", 1)[0], "the Service to answer")
     cluster.run_on("node-1", f"python3 /usr/local/bin/workload.py hang_up {workloads.LIVE} 80 300")
-    wait_for(lambda: shop.watch_client("viewers", 2)[1], "requests to fail")
+    wait_until(lambda: shop.watch_client("viewers", 2)[1], "requests to fail")
     host = diagnose(cluster)
     cause, *others = list_causes(host)
     assert [item["id"] for item in (cause, *others)] == ["close-wait-leak"]
@@ -90,7 +93,7 @@ def test_leak_in_pid_1_is_fixed_by_a_container_restart(cluster: Cluster, shop: S
     (fix,) = host["proposals"]
     result = approve(cluster, fix)
     assert (fix["action"], result["state"], result["effect"]) == ("container.restart", "done", "resolved")
-    wait_for(
+    wait_until(
         lambda: (counts := shop.watch_client("viewers", 4))[0] and not counts[1], "every request to be answered", 60
     )
 
@@ -124,14 +127,14 @@ def test_strict_rp_filter_at_a_node_port_is_fixed_by_loose_mode(cluster: Cluster
         lines = (cluster.directory / "outside.log").read_text().splitlines()
         return bool(lines and re.fullmatch(pattern, lines[-1]))
 
-    wait_for(lambda: has_counted(r"0 [1-9]\d*"), "requests to fail")
+    wait_until(lambda: has_counted(r"0 [1-9]\d*"), "requests to fail")
     host = diagnose(cluster)
     (cause,) = list_causes(host)
     assert "rp_filter" in cause["summary"]
     (fix,) = host["proposals"]
     result = approve(cluster, fix)
     assert (result["state"], result["effect"]) == ("done", "resolved")
-    wait_for(lambda: has_counted(r"[1-9]\d* 0"), "every request to be answered")
+    wait_until(lambda: has_counted(r"[1-9]\d* 0"), "every request to be answered")
 
 
 def test_kube_proxy_without_the_api_server_is_reported(cluster: Cluster, shop: Shop, mode: str) -> None:
@@ -140,7 +143,7 @@ def test_kube_proxy_without_the_api_server_is_reported(cluster: Cluster, shop: S
     cluster.run_on("node-1", f"iptables -I {rule}")
     try:
         shop.apply(workloads.service("new", "10.96.1.99", "web"))
-        (cause,) = wait_for(lambda: list_causes(diagnose(cluster, "node-1", "kubernetes")), "the finding")
+        (cause,) = wait_until(lambda: list_causes(diagnose(cluster, "node-1", "kubernetes")), "the finding")
     finally:
         cluster.run_on("node-1", f"iptables -D {rule}")
         cluster.start_proxy("node-1", mode)

@@ -7,7 +7,7 @@ import pytest
 from tests.kubernetes.answers import diagnose
 from tests.kubernetes.cluster import HERE, Cluster
 from tests.kubernetes.roots import programs
-from tests.machines.network import wait_for
+from tests.support.waiting import wait_until
 
 SERVICES = 5_000
 
@@ -19,7 +19,7 @@ def many_services(cluster: Cluster) -> None:
     cluster.kubectl("create", "namespace", "many")
     cluster.kubectl("--namespace=shop", "scale", "deployment/client", "--replicas=0")
     cluster.start("proxy", programs() / "kubectl", "--kubeconfig=pki/super-admin.conf", "proxy")
-    wait_for(lambda: "Starting" in (cluster.directory / "proxy.log").read_text(), "kubectl proxy")
+    wait_until(lambda: "Starting" in (cluster.directory / "proxy.log").read_text(), "kubectl proxy")
     cluster.run(sys.executable, HERE / "workload.py", "create_services", str(SERVICES))
 
 

@@ -5,9 +5,8 @@ failing. If the restart fails, somaxconn is rolled back.
 Queues that are only full, old or slow are not reported.
 """
 
-import asyncio
 from collections import deque
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Callable
 from pathlib import Path
 
 import pytest
@@ -21,6 +20,7 @@ from netdiag_demo import Fleet
 from netdiag_demo.fleet.disk import find_python
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, get_proposal, open_lab_app
 from tests.lab.nginx_pod import RECREATE_POD, WINDOW, wait_for_client_failures, wait_for_client_recovery
+from tests.support.waiting import async_wait_until
 
 pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 PLAYBOOK = "listen-queue"
@@ -63,14 +63,6 @@ async def count_overflows(fleet: Fleet) -> int:
     return int(dict(zip(names.split(), values.split(), strict=True))["ListenOverflows"])
 
 
-async def wait_until(condition: Callable[[], Awaitable[bool]], seconds: int = 60) -> None:
-    for _ in range(int(seconds / POLL_SECONDS)):
-        if await condition():
-            return
-        await asyncio.sleep(POLL_SECONDS)
-    pytest.fail("the condition did not become true in time")
-
-
 async def recreate_pod(fleet: Fleet) -> None:
     """Start a new pod with a queue of 128 and new counters, and wait until its clients overflow the queue.
 
@@ -85,7 +77,7 @@ async def recreate_pod(fleet: Fleet) -> None:
         was_full_samples.append((await read_accept_queue(fleet))[0] > 128)
         return sum(was_full_samples) >= 8 and await count_overflows(fleet) > 0
 
-    await wait_until(is_overflowing)
+    await async_wait_until(is_overflowing, every=POLL_SECONDS)
 
 
 async def diagnose_until(lab: LabApp, is_expected: Callable[[HostReport], bool], *extra_playbooks: str) -> HostReport:
@@ -205,7 +197,7 @@ async def test_longer_queue_does_not_fix_a_slow_server(here: LabApp) -> None:
         assert (record.state, record.effect) == (ChangeState.DONE, Effect.PERSISTS), record
         assert " wait" in record.effect_note, record.effect_note
         assert (await read_accept_queue(here.fleet))[1] == 4096
-        await wait_until(lambda: has_more_waiting_than(here.fleet, 400))
+        await async_wait_until(lambda: has_more_waiting_than(here.fleet, 400))
         [remaining_finding] = (await here.diagnose("node-3", PLAYBOOK)).findings
         assert remaining_finding.id == "accept-queue-slow"
         assert remaining_finding.evidence["wait_seconds"] > 60, "hundreds of clients, of whom 6 are accepted a second"

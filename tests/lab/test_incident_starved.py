@@ -27,8 +27,8 @@ from tests.lab.vrrp_pair import (
     open_pair,
     restarted_pair,
     wait_for_findings,
-    wait_until,
 )
+from tests.support.waiting import async_wait_until
 
 SKIP_REASON = cpu_quota.quota_unavailable_reason()
 pytestmark = [
@@ -103,7 +103,7 @@ async def test_cpu_starved_master_is_detected_made_realtime_and_verified(here: L
 
     await check_refusal_without_a_realtime_budget(here, pid)
 
-    report = await wait_until(lambda: find_report_with_proposal(here))
+    report = await async_wait_until(lambda: find_report_with_proposal(here))
     proposal = get_proposal(report, "vrrp-starved", "process.realtime")
     record = await here.approve_and_apply(proposal)
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
@@ -120,7 +120,7 @@ async def test_cpu_starved_master_is_detected_made_realtime_and_verified(here: L
         assert await list_masters(fleet) == {"gw-1"}, await describe_takeover(fleet, pid, delay_before)
         return await count_throttled_periods(fleet) >= throttled_before + 12
 
-    assert await wait_until(three_bursts_passed, every=2)
+    await async_wait_until(three_bursts_passed, every=2)
     assert await read_run_delay(fleet, pid) - delay_before < 0.5
     assert await list_failovers(fleet) == failovers_before
     reports_after = await diagnose_pair(here)
@@ -171,7 +171,7 @@ async def test_realtime_keepalived_is_not_starved_and_gets_no_proposal(here: Lab
         async def two_bursts_passed() -> bool:
             return await count_throttled_periods(fleet) >= throttled_before + 8
 
-        assert await wait_until(two_bursts_passed, every=2)
+        await async_wait_until(two_bursts_passed, every=2)
         hosts = await diagnose_vrrp(here)
         assert not list_findings(hosts)
         assert not hosts["gw-1"]["proposals"]
@@ -189,7 +189,7 @@ async def test_healing_removes_the_cpu_quota(here: LabApp) -> None:
         pid = "$(pgrep -P $(cat /run/keepalived-main.pid) -o)"
         return "netdiag-demo" in await fleet.sh("gw-1", f"cat /proc/{pid}/cgroup || :")
 
-    assert await wait_until(is_back_in_cgroup)
+    await async_wait_until(is_back_in_cgroup)
     await faults.heal_fault(fleet, "vrrp-starved")
     await faults.heal_fault(fleet, "vrrp-starved")
     assert not list_quota_cgroups(fleet.instance)

@@ -12,7 +12,6 @@ from netdiag_demo.fleet import faults
 from tests.lab.app import LabApp
 from tests.lab.vrrp_incident import check_split_brain_is_reported_on_both_masters
 from tests.lab.vrrp_pair import (
-    becomes_healthy,
     diagnose_vrrp,
     find_finding,
     is_healthy,
@@ -20,8 +19,9 @@ from tests.lab.vrrp_pair import (
     open_pair,
     restarted_pair,
     wait_for_findings,
-    wait_until,
+    wait_for_recovery,
 )
+from tests.support.waiting import async_wait_until
 
 pytestmark = [
     pytest.mark.needs("fleet:vrrp"),
@@ -62,7 +62,7 @@ async def test_repeatedly_stalling_master_is_blamed_instead_of_the_network(here:
     assert flapping
     assert flapping["explained_by"] == backup_finding["fingerprint"]
     await faults.heal_fault(here.fleet, "vrrp-stalls")
-    assert await becomes_healthy(here)
+    await wait_for_recovery(here)
 
 
 async def test_single_pause_is_reported_afterwards(here: LabApp) -> None:
@@ -89,7 +89,7 @@ async def test_lost_adverts_are_attributed_to_the_network(here: LabApp) -> None:
     assert late_finding["evidence"]["sender_stalled"] == []
     assert "lost in transit" in late_finding["cause"]
     await faults.heal_fault(here.fleet, "vrrp-adverts-lost")
-    assert await becomes_healthy(here)
+    await wait_for_recovery(here)
 
 
 @pytest.mark.incident
@@ -117,14 +117,14 @@ async def test_planned_failover_is_not_a_vrrp_problem(here: LabApp) -> None:
     async def backup_has_vip() -> bool:
         return here.fleet.fill("@NET@.230/") in await here.fleet.sh("gw-2", "ip -4 address")
 
-    assert await wait_until(backup_has_vip)
+    await async_wait_until(backup_has_vip)
     hosts = await diagnose_vrrp(here)
     assert list_findings(hosts) == {("gw-1", "vrrp-daemon-gone")}, (
         "a stopped daemon is reported, but not as a VRRP fault"
     )
     assert hosts["gw-1"]["status"] == "ok"
     await here.fleet.sh("gw-1", "service keepalived start")
-    assert await wait_until(lambda: is_healthy(here))
+    await async_wait_until(lambda: is_healthy(here))
 
 
 async def test_single_failover_and_failback_is_not_flapping(here: LabApp) -> None:
@@ -137,9 +137,9 @@ async def test_single_failover_and_failback_is_not_flapping(here: LabApp) -> Non
     async def has_failed_back() -> bool:
         return vip in await here.fleet.sh("gw-1", "ip -4 address") and not await backup_has_vip()
 
-    assert await wait_until(backup_has_vip)
+    await async_wait_until(backup_has_vip)
     await here.fleet.thaw("gw-1")
-    assert await wait_until(has_failed_back)
+    await async_wait_until(has_failed_back)
     hosts = await diagnose_vrrp(here)
     assert {item for _, item in list_findings(hosts)} <= {"vrrp-moved"}, "the move is explained, as information"
     assert {host["status"] for host in hosts.values()} == {"ok"}

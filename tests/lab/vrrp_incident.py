@@ -2,7 +2,8 @@
 
 from netdiag_demo.fleet import faults
 from tests.lab.app import LabApp
-from tests.lab.vrrp_pair import diagnose_vrrp, find_finding, is_healthy, wait_for_findings, wait_until
+from tests.lab.vrrp_pair import diagnose_vrrp, find_finding, is_healthy, wait_for_findings
+from tests.support.waiting import async_wait_until
 
 
 async def check_split_brain_is_reported_on_both_masters(here: LabApp) -> None:
@@ -19,4 +20,4 @@ async def check_split_brain_is_reported_on_both_masters(here: LabApp) -> None:
         "one host alone is not enough to decide this"
     )
     await faults.heal_fault(here.fleet, "vrrp-split-brain")
-    assert await wait_until(lambda: is_healthy(here))
+    await async_wait_until(lambda: is_healthy(here))

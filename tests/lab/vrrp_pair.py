@@ -2,7 +2,7 @@
 
 import asyncio
 import contextlib
-from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from collections.abc import AsyncIterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -12,6 +12,7 @@ from bot.probes.keepalived_log.events import QUIET_SECONDS
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, open_lab_app
+from tests.support.waiting import async_wait_until
 
 ReportsByHost = Mapping[str, Mapping[str, Any]]
 
@@ -40,7 +41,7 @@ async def restarted_pair(lab: LabApp) -> AsyncIterator[LabApp]:
     async def is_gw1_sole_master() -> bool:
         return await list_masters(lab.fleet) == {"gw-1"}
 
-    assert await wait_until(is_gw1_sole_master)
+    await async_wait_until(is_gw1_sole_master)
     yield lab
     await faults.heal_all_faults(lab.fleet)
 
@@ -49,15 +50,6 @@ async def list_masters(fleet: Fleet) -> set[str]:
     """Return the hosts that have the shared address."""
     vip = fleet.fill("@NET@.230/")
     return {host for host in ("gw-1", "gw-2") if vip in await fleet.sh(host, "ip address show dev eth0")}
-
-
-async def wait_until(condition: Callable[[], Awaitable[Any]], seconds: float = 90.0, every: float = 0.5) -> Any:
-    """Return the first answer that is not empty, or the last one after the timeout."""
-    loop = asyncio.get_running_loop()
-    deadline = loop.time() + seconds
-    while not (answer := await condition()) and loop.time() < deadline:
-        await asyncio.sleep(every)
-    return answer
 
 
 async def diagnose_vrrp(lab: LabApp, target: str = "gw-*") -> ReportsByHost:
@@ -90,10 +82,8 @@ async def wait_for_findings(lab: LabApp, *expected_findings: tuple[str, str]) ->
         return hosts if list_findings(hosts) >= set(expected_findings) else None
 
     if {name for _, name in expected_findings} & {"vrrp-flapping", "vrrp-adverts-late"}:
-        assert await wait_until(has_flapped)
-    hosts = await wait_until(poll)
-    assert hosts, f"never seen together: {expected_findings}"
-    return hosts  # type: ignore[no-any-return]
+        await async_wait_until(has_flapped)
+    return await async_wait_until(poll, f"the findings {expected_findings}")
 
 
 async def is_healthy(lab: LabApp) -> bool:
@@ -101,7 +91,7 @@ async def is_healthy(lab: LabApp) -> bool:
     return {host["status"] for host in hosts.values()} == {"ok"}
 
 
-async def becomes_healthy(lab: LabApp) -> bool:
-    """Return whether both hosts become healthy after several failovers, which takes a period without any."""
+async def wait_for_recovery(lab: LabApp) -> None:
+    """Wait until both hosts are healthy after several failovers, which takes a period without any."""
     await asyncio.sleep(QUIET_SECONDS)
-    return bool(await wait_until(lambda: is_healthy(lab)))
+    await async_wait_until(lambda: is_healthy(lab))

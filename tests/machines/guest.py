@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tests.machines.machine import Machine
-from tests.machines.network import DNS_SERVER, GATEWAY, wait_for
+from tests.machines.network import DNS_SERVER, GATEWAY
+from tests.support.waiting import wait_until
 
 MODULES = Path("/usr/lib/uml/modules")
 MASKED_UNITS = (
@@ -64,7 +65,7 @@ class Guest(Machine):
         ]  # fmt: skip
         script = f"exec setsid -w {shlex.join(kernel_command)} >{self._directory}/console 2>&1"
         self._kernel = subprocess.Popen([*self.network.enter(), "sh", "-ec", script], stdin=subprocess.DEVNULL)
-        wait_for(self._is_up, f"{self.name} to boot", 600)
+        wait_until(self._is_up, f"{self.name} to boot", 600)
 
     def _is_up(self) -> bool:
         assert self._kernel.poll() is None, self.network.sh(f"tail -n 20 {self._directory}/console")

@@ -9,8 +9,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from tests.machines.network import DNS_SERVER, GATEWAY, Network, remove_cgroup, wait_for
+from tests.machines.network import DNS_SERVER, GATEWAY, Network, remove_cgroup
 from tests.machines.roots import get_root_filesystem
+from tests.support.waiting import wait_until
 
 REBOOT_STATUS = 133
 ENVIRONMENT = ("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LANG=C.UTF-8")
@@ -109,7 +110,7 @@ class Machine:
 
     def wait_until(self, script: str, within: float = 60) -> None:
         """Repeat a script until it succeeds."""
-        wait_for(lambda: self.run(script).status == 0, f"`{script}` on {self.name}", within)
+        wait_until(lambda: self.run(script).status == 0, f"`{script}` on {self.name}", within)
 
     def reboot(self) -> None:
         """Reboot through systemd. The machine gets a new network namespace, so `net.*` sysctls are reset."""
@@ -158,7 +159,7 @@ class Machine:
         ]  # fmt: skip
         script = f"{join_cgroups}exec {shlex.join(nspawn)} >{self._directory}/console 2>&1"
         self._supervisor = subprocess.Popen([*self.network.enter(), "sh", "-ec", script], stdin=subprocess.DEVNULL)
-        wait_for(self._is_up, f"{self.name} to boot")
+        wait_until(self._is_up, f"{self.name} to boot")
 
     def _is_up(self) -> bool:
         assert self._supervisor.poll() is None, self.network.sh(f"tail -n 20 {self._directory}/console")
@@ -169,7 +170,7 @@ class Machine:
         for group in self.network.cgroups(self.name):
             remove_cgroup(group)
         # The kernel removes the veth pair asynchronously, and the next boot needs its name.
-        wait_for(lambda: f"vb-{self.name}@" not in self.network.sh("ip -brief link"), "the veth pair to disappear")
+        wait_until(lambda: f"vb-{self.name}@" not in self.network.sh("ip -brief link"), "the veth pair to disappear")
         return status
 
     def _init_scope(self) -> Path:

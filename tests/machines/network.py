@@ -5,12 +5,8 @@ import itertools
 import os
 import shutil
 import subprocess
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
-from typing import TypeVar
-
-T = TypeVar("T")
 
 SUBNET = "10.91.0"
 GATEWAY = f"{SUBNET}.1"
@@ -49,16 +45,6 @@ def unavailable_reason() -> str:
     overlay = "mkdir /run/l /run/u /run/w; mount -t overlay -o lowerdir=/run/l,upperdir=/run/u,workdir=/run/w x /run/l"
     result = subprocess.run([*UNSHARE, "sh", "-ec", BRIDGE_SCRIPT + overlay], input="", capture_output=True, text=True)  # noqa: PLW1510
     return f"namespaces, bridges or overlayfs are unavailable: {result.stderr.strip()}" if result.returncode else ""
-
-
-def wait_for(condition: Callable[[], T | None], description: str, within: float = 120) -> T:
-    """The first true result of `condition`. Raises TimeoutError."""
-    deadline = time.monotonic() + within
-    while not (result := condition()):
-        if time.monotonic() > deadline:
-            raise TimeoutError(f"waited {within:.0f} s for {description}")
-        time.sleep(0.2)
-    return result
 
 
 class Network:

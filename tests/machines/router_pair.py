@@ -8,7 +8,8 @@ import pytest
 
 from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
-from tests.machines.network import GATEWAY, wait_for
+from tests.machines.network import GATEWAY
+from tests.support.waiting import wait_until
 
 CONFIG = "/etc/keepalived/keepalived.conf"
 ADDRESS = f"{GATEWAY.rpartition('.')[0]}.230"
@@ -61,7 +62,7 @@ class Pair:
 
     def stays_on(self, router: Machine) -> bool:
         """Waits for longer than keepalived needs to take the address over."""
-        wait_for(lambda: self.holders() == [router], f"the address to be on {router.name} alone")
+        wait_until(lambda: self.holders() == [router], f"the address to be on {router.name} alone")
         time.sleep(6)
         return self.holders() == [router]
 

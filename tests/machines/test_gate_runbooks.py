@@ -12,8 +12,8 @@ import yaml
 
 from tests.machines.controller import CHECKOUT, Netdiag
 from tests.machines.machine import Machine
-from tests.machines.network import wait_for
 from tests.machines.roots import RELEASES, build_cached
+from tests.support.waiting import wait_until
 
 PYTHON = "env PYTHONPATH=/opt/checkout:/opt/libraries python3"
 TUTORIAL = (CHECKOUT / "docs/playbooks.md").read_text()
@@ -96,7 +96,7 @@ class Slack:
             )
 
         try:
-            return wait_for(search, f"a message with {texts}", 180)  # a sweep may take over a minute to start
+            return wait_until(search, f"a message with {texts}", 180)  # a sweep may take over a minute to start
         except TimeoutError as error:
             error.add_note("\n".join(json.dumps(message["blocks"]) for message in self.read()))
             raise

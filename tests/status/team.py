@@ -6,7 +6,7 @@ Only SSH, the probes and the pace are replaced. Changes run the real host progra
 import asyncio
 import re
 import time
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -30,6 +30,7 @@ from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.chaos.bot import SkewedClock
 from tests.fakes.changes import VALUES_PROBE, ChangeHarness, load_values_playbook
 from tests.support.slack_bot import actions, make_fast_queue
+from tests.support.waiting import async_wait_until
 
 HOSTS = ("node-1", "node-2", "node-3")
 IMPACT = "shop is serving an old value"
@@ -202,13 +203,6 @@ class Team:
         bot.stop.set()
         await bot.task
 
-    async def wait_until(self, condition: Callable[[], Awaitable[Any]], seconds: float = 60) -> Any:
-        deadline = time.monotonic() + seconds
-        while not (result := await condition()):
-            assert time.monotonic() < deadline, "\n".join(message.text for message in self.messages())
-            await asyncio.sleep(0.1)
-        return result
-
     async def pass_time(self, seconds: int) -> None:
         """Move the clock in steps, so that the bots renew their leases in between."""
         for remaining in range(seconds, 0, -30):
@@ -232,7 +226,7 @@ class Team:
                 (message for message in self.messages() if all(word in message_text(message) for word in words)), None
             )
 
-        matching_message: StoredMessage = await self.wait_until(find)
+        matching_message: StoredMessage = await async_wait_until(find)
         return matching_message
 
     async def type(self, command: str) -> None:
@@ -245,7 +239,7 @@ class Team:
         return await self.app.store.list(states=states)
 
     async def pending(self) -> ChangeRecord:
-        records: Sequence[ChangeRecord] = await self.wait_until(lambda: self.changes("pending"))
+        records: Sequence[ChangeRecord] = await async_wait_until(lambda: self.changes("pending"))
         return records[0]
 
     async def card(self, record: ChangeRecord) -> StoredMessage | None:
@@ -256,7 +250,7 @@ class Team:
         async def find_card_with_action() -> StoredMessage | None:
             return card if (card := await self.card(record)) and action in actions(card) else None
 
-        card = await self.wait_until(find_card_with_action)
+        card = await async_wait_until(find_card_with_action)
         [control] = [item for row in card.blocks for item in row.get("elements", ()) if item.get("action_id") == action]
         self.clock.offset_seconds += 1
         value = control["options"][0]["value"] if "options" in control else None

@@ -16,6 +16,7 @@ from tests.fakes.alerts import make_alert, make_delivery
 from tests.status.consistency import wait_until_consistent
 from tests.status.team import APPROVAL_TTL_SECONDS, HOSTS, Team, open_team
 from tests.support.slack_bot import actions
+from tests.support.waiting import async_wait_until
 
 pytestmark = pytest.mark.integration
 
@@ -84,7 +85,7 @@ async def check_random_events(tmp_path: Path, seed: int, steps: int) -> None:
         for number, event in enumerate(events, 1):
             await perform_event(team, event, rng)
             if number == 1:
-                await team.wait_until(lambda: team.changes("pending"))
+                await async_wait_until(lambda: team.changes("pending"))
             await wait_until_consistent(team, events[:number])
         team.slack.faults.disarm()
         await wait_until_consistent(team, events)

@@ -27,6 +27,7 @@ from tests.adapters.store.databases import DATABASE_KINDS, cluster
 from tests.status.consistency import wait_until_consistent
 from tests.status.team import APPROVAL_TTL_SECONDS, HOSTS, IMPACT, RECOVERY_TEXT, TOKEN, Team, message_text, open_team
 from tests.support.slack_bot import actions
+from tests.support.waiting import async_wait_until
 
 pytestmark = pytest.mark.integration
 
@@ -77,7 +78,7 @@ async def test_host_is_unknown_after_the_rollback_of_a_fix_that_no_diagnosis_pre
     await team.wait_for_message("node-3: no network fault found")
     await team.press("alice", fix, "change.revert")
     await team.approve()
-    await team.wait_until(lambda: team.changes("reverted"))
+    await async_wait_until(lambda: team.changes("reverted"))
     assert await team.status("node-3") is Status.UNKNOWN
     await team.type("node-3 dns")
     await team.wait_for_message("node-3: DNS is fine")
@@ -130,7 +131,7 @@ async def test_finding_is_updated_by_a_change_that_replaced_its_fix(team: Team) 
     first_message = await wait_for_result(team)
     await team.pending()
     await team.type("propose node-3 value.set value=new because INC-1")
-    await team.wait_until(lambda: team.changes("replaced"))
+    await async_wait_until(lambda: team.changes("replaced"))
     await team.approve()
     await team.slack.wait_until(lambda: RECOVERY_TEXT in team.slack.message("#netops", first_message.ts).text)
 
@@ -248,16 +249,16 @@ async def test_an_html_error_page_is_an_outage_and_loses_neither_verdict_nor_app
 
     await team.type("node-3")
     record = await team.pending()
-    await team.wait_until(lambda: team.card(record))
+    await async_wait_until(lambda: team.card(record))
     team.slack.faults.arm("status", times=10**6, status=500)
     await team.press("bob", record, "change.approve")
     await team.type("node-2")
     await team.slack.wait_until(lambda: len(team.slack.faults.triggered) >= 30)
-    await team.wait_until(lambda: has_readiness_status(503))
+    await async_wait_until(lambda: has_readiness_status(503))
     team.slack.faults.disarm()
     await team.wait_for_message("node-3", RECOVERY_TEXT)
     await team.wait_for_message("node-2", IMPACT)
-    await team.wait_until(lambda: has_readiness_status(200))
+    await async_wait_until(lambda: has_readiness_status(200))
 
 
 @pytest.fixture(params=DATABASE_KINDS)
@@ -325,7 +326,7 @@ async def test_doctor_compares_each_of_two_bots_with_its_own_settings(team: Team
         ready_states = [finding.state for finding in findings if finding.about == "ready"]
         return ready_states == ["ok", "ok"] and not [finding for finding in findings if "http_listen" in finding.detail]
 
-    await team.wait_until(are_both_ready)
+    await async_wait_until(are_both_ready)
 
 
 @pytest.mark.needs("prometheus-alertmanager")
@@ -360,7 +361,7 @@ async def test_the_message_follows_a_real_alertmanager(team: Team, unused_tcp_po
         async def titles_match() -> bool:
             return tuple(message.text for message in team.slack.messages("#netops")) == expected
 
-        await team.wait_until(titles_match)
+        await async_wait_until(titles_match)
 
     async def silence(host: str) -> None:
         matchers = [{"name": "instance", "value": host, "isRegex": False}]
@@ -373,7 +374,7 @@ async def test_the_message_follows_a_real_alertmanager(team: Team, unused_tcp_po
     started = datetime.now(UTC) - timedelta(minutes=1)
     firing_title = "▲ 1 alert firing: Down"
     try:
-        await team.wait_until(lambda: send("alerts", [make_alert("node-1", started)]))
+        await async_wait_until(lambda: send("alerts", [make_alert("node-1", started)]))
         await wait_for_titles(firing_title)
         now, second = datetime.now(UTC), timedelta(seconds=1)
         flapping_alerts = [

@@ -15,6 +15,7 @@ from bot.engine.change.service import ChangeService
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.fakes.alerts import make_body, make_raw_alert
 from tests.support.running_bot import HOSTS, TOKEN, RunningBot, make_settings, start_bot
+from tests.support.waiting import async_wait_until
 
 pytestmark = pytest.mark.integration(quick=1)
 
@@ -78,9 +79,7 @@ async def test_callers_without_a_token_never_see_the_text_of_a_policy_error(bot:
 async def test_changed_files_are_reloaded_and_a_broken_one_is_reported(bot: RunningBot) -> None:
     """A new host can be read, a broken inventory changes nothing, and the operator is notified."""
     (bot.inventory / "hosts.yaml").write_text(HOSTS.replace("here:", "there: {address: localhost}, here:"))
-    async with asyncio.timeout(60):
-        while "there" not in bot.app.inventory.hosts:
-            await asyncio.sleep(0.1)
+    await async_wait_until(lambda: "there" in bot.app.inventory.hosts)
     assert dict(await bot.app.read_status())["Hosts"].startswith("2 in the inventory")
     (bot.inventory / "hosts.yaml").write_text("hosts:\n  there: {adress: localhost}\n")
     bot.reload.set()

@@ -23,6 +23,7 @@ from tests.adapters.slack.fake_slack import DONE, FakeOperations, make_faulty_ho
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
 from tests.support.slack_bot import MANIFEST, Bot, make_bot, make_fast_queue
+from tests.support.waiting import async_wait_until
 
 HANG_TIMEOUT = 100
 """Real seconds after which the burst counts as stuck. The bot's own CPU time does not shrink with `speed`."""
@@ -89,8 +90,7 @@ async def diagnose_and_approve(bot: Bot, person: str, earlier_runs: int = 0) -> 
     while not (card := bot.store.memory.get(("card", change), {})).get("ts"):
         await asyncio.sleep(0.01)
     await bot.slack.click("bob", "#netops", card["ts"], "change.approve")
-    while bot.store.records[change].state is not ChangeState.APPROVED:
-        await asyncio.sleep(0.01)
+    await async_wait_until(lambda: bot.store.records[change].state is ChangeState.APPROVED, every=0.02)
     await bot.operations.apply(change, AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
     bot.front._cards.wake.set()
 

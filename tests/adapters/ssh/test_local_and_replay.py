@@ -3,8 +3,6 @@
 import os
 import subprocess
 import sys
-import time
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -19,17 +17,10 @@ from bot.core.visit.program import compose_program, program_limits
 from bot.core.visit.recording import dump_recording, make_recording
 from bot.engine.ports.hosts import ProgramOutput
 from tests.adapters.ssh.conftest import ShellFactory
+from tests.support.waiting import wait_until
 
 LOCAL_HOST = Host(name="here", address="localhost", transport="local", sudo=False)
 MAX_BYTES = 10_000
-
-
-def wait_until(condition: Callable[[], bool]) -> bool:
-    for _ in range(500):
-        if condition():
-            return True
-        time.sleep(0.02)
-    return False
 
 
 def is_alive(pid: int) -> bool:
@@ -74,13 +65,13 @@ async def test_timed_out_local_program_is_killed_with_its_children(make_shell: S
     result = await run_local(make_shell, program, deadline=1)
     assert result.timed_out
     pid = int((tmp_path / "pid").read_text())
-    assert wait_until(lambda: not is_alive(pid)), "the sleep lives on"
+    wait_until(lambda: not is_alive(pid), "the end of the sleep", 10)
 
 
 async def test_detached_background_process_keeps_running(make_shell: ShellFactory, tmp_path: Path) -> None:
     result = await run_local(make_shell, f"(sleep 0.5; echo late >{tmp_path}/mark) >/dev/null 2>&1 & echo armed")
     assert (result.stdout, result.status) == (b"armed\n", 0)
-    assert wait_until((tmp_path / "mark").exists), "it was killed"
+    wait_until((tmp_path / "mark").exists, "the mark")
 
 
 async def test_a_program_with_a_nul_is_refused(make_shell: ShellFactory) -> None:

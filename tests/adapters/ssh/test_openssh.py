@@ -22,6 +22,7 @@ from tests import phrases
 from tests.adapters.ssh.conftest import ShellFactory
 from tests.adapters.ssh.servers import CURRENT_USER, Sshd, closed_port, fingerprint, keygen, sshd
 from tests.shells import EACH_SHELL_NAME
+from tests.support.waiting import async_wait_until
 
 pytestmark = pytest.mark.needs("sshd")
 
@@ -44,13 +45,6 @@ class SystemClock:
 
     def token(self, bits: int = 128) -> str:
         return "0" * (bits // 4)
-
-
-async def wait_until(condition: "asyncio.Future[bool] | object", seconds: float = 10) -> None:
-    deadline = time.monotonic() + seconds
-    while not condition():  # type: ignore[operator]
-        assert time.monotonic() < deadline, "timed out"
-        await asyncio.sleep(0.02)
 
 
 async def test_program_returns_its_output_exit_status_and_host_key(server: Sshd, make_shell: ShellFactory) -> None:
@@ -263,7 +257,7 @@ async def test_keepalives_are_frequent_only_while_a_long_program_runs(
     host = server.host()
     shell = make_shell(host)
     await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
-    await wait_until(lambda: intervals[-1] == login.IDLE_KEEPALIVE)
+    await async_wait_until(lambda: intervals[-1] == login.IDLE_KEEPALIVE, seconds=10)
     await shell.run(host, "sleep 0.5", deadline=20, max_bytes=MAX_BYTES)
     assert intervals[-3:] == [0, login.KEEPALIVE, login.IDLE_KEEPALIVE]
     started = time.monotonic()
@@ -284,7 +278,7 @@ async def test_a_connection_cut_in_the_middle_is_unknown_and_the_program_is_not_
         run_task = group.create_task(
             shell.run(host, f"echo ran >>{marker_file}; sleep 30; echo done", deadline=60, max_bytes=MAX_BYTES)
         )
-        await wait_until(marker_file.exists)
+        await async_wait_until(marker_file.exists)
         for pid in session_pids:
             os.kill(pid, signal.SIGKILL)
     result = expect_output(run_task.result())

@@ -35,6 +35,7 @@ from netdiag_demo.fleet.replay import RECORDINGS
 from tests.adapters.store import databases
 from tests.fakes.fleet import SWEEP, FakeFleet, make_full_queues
 from tests.fakes.playbooks import PROBES, make_playbook
+from tests.support.waiting import async_wait_until
 
 HOST_COUNT = 60
 BATCH_SIZE = 8
@@ -153,8 +154,7 @@ async def test_a_sweep_reads_each_host_once_though_a_worker_is_killed(
     fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH_SIZE)
 
     async def kill_one() -> None:
-        while sum(count_visits(visits).values()) < HOST_COUNT // 3:
-            await asyncio.sleep(0.02)
+        await async_wait_until(lambda: sum(count_visits(visits).values()) >= HOST_COUNT // 3, every=0.02)
         await asyncio.to_thread(kill, postgresql, first)
 
     async with asyncio.TaskGroup() as tasks:

@@ -8,8 +8,9 @@ import pytest
 from bot.core.change.change import Change, CompareMode, HostCheck
 from bot.core.change.host_response import Applied, Confirmed, FailedOnHost, Stale, explain_failed_checks
 from bot.engine.change.revert import inverse_change
-from tests.fakes.host import FileHost, wait_until
+from tests.fakes.host import FileHost
 from tests.shells import EACH_SHELL
+from tests.support.waiting import wait_until
 
 
 def make_guarded_change(host: FileHost, *more_steps: tuple[str, ...], confirm_within: int = 30) -> Change:

@@ -27,8 +27,9 @@ from bot.core.change.host_response import (
     Unverified,
     parse_response,
 )
-from tests.fakes.host import NONCE, FileHost, wait_until
+from tests.fakes.host import NONCE, FileHost
 from tests.shells import EACH_SHELL, EACH_SHELL_NAME, SHELLS
+from tests.support.waiting import wait_until
 
 
 @pytest.fixture(params=EACH_SHELL_NAME)

@@ -22,8 +22,9 @@ from bot.core.change.host_response import (
     parse_response,
 )
 from bot.engine.change.reconcile import settle_outcome
-from tests.fakes.host import NONCE, FileHost, wait_until
+from tests.fakes.host import NONCE, FileHost
 from tests.shells import EACH_SHELL_NAME, SHELLS
+from tests.support.waiting import wait_until
 
 
 @pytest.fixture(params=EACH_SHELL_NAME)

@@ -9,9 +9,9 @@ import pytest
 from bot.adapters.ssh.installer import INSTALL_DIRECTORIES, write_installer
 from tests.core.gate.requests import ENDLESS_COMMAND
 from tests.fakes.gate import frame
-from tests.fakes.host import wait_until
 from tests.support.gate import KEY, make_apply_request, set_sysctl
 from tests.support.namespaces import wait_for_sleeper
+from tests.support.waiting import wait_until
 
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 pytestmark = pytest.mark.needs("root", "sshd", "sudo", "useradd")

@@ -15,10 +15,10 @@ from bot.core.change import host_response
 from bot.core.change.change import Change, HostCheck
 from tests.core.gate.requests import ENDLESS_COMMAND, WAIT_COMMAND_ID
 from tests.fakes.gate import GateHost, frame
-from tests.fakes.host import wait_until
 from tests.shells import EACH_SYSTEM
 from tests.support.gate import KEY, LIMITS, make_apply_request, send, set_sysctl
 from tests.support.namespaces import wait_for_sleeper
+from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.needs("root")
 
@@ -127,7 +127,7 @@ def test_the_automatic_rollback_does_not_cut_off_an_irreversible_step(host: Host
     host.open_session(request)
     wait_until(lambda: host.run("sysctl", "-n", OTHER_SYSCTL) == "30", "the first step")
     host.expire(first_change)
-    wait_until(lambda: host.state(first_change) == "reverted", "the rollback")
+    wait_until(lambda: host.state(first_change) == "reverted", "the rollback", 30)
     assert host.state(slow_change) == "underway"
     assert WAIT_FOR_START in host.run("sh", "-c", "cat /proc/[0-9]*/cmdline")
 
@@ -141,12 +141,12 @@ def test_a_stream_of_requests_with_slow_checks_does_not_starve_a_rollback(host: 
         wait_until(lambda: host.state(slow_change) == "applied", "the change")
         plan = host.entry(slow_change) / "change"  # as if the checks had been fast when it was applied
         plan.write_text("netdiag-gate 1\n" + request.partition("\t")[2].replace("\t", "\n") + "\n")
-        wait_until(lambda: not host.is_locked(), "the end of the change")
+        wait_until(lambda: not host.is_locked(), "the end of the change", 30)
     for _ in range(4):
         host.open_session(*[request.replace("apply", verb, 1)] * 8)
     wait_until(host.is_locked, "a request")
     host.expire(first_change)
-    wait_until(lambda: host.state(first_change) == "reverted", "the rollback")
+    wait_until(lambda: host.state(first_change) == "reverted", "the rollback", 30)
 
 
 def test_slow_automatic_rollback_yields_the_lock_and_has_limited_retries(host: Host) -> None:
@@ -172,7 +172,7 @@ def test_a_client_that_does_not_read_does_not_hold_the_lock(host: Host) -> None:
     plan = change.plan.model_copy(update=update | {"verify": (), "inverse": ()})
     host.open_session(make_apply_request(change.model_copy(update={"plan": plan})))
     wait_until(lambda: host.state(change) == "stale", "an answer that exceeds the pipe")
-    wait_until(lambda: not host.is_locked(), "the lock")
+    wait_until(lambda: not host.is_locked(), "the lock", 30)
     assert f"{change.id}: exit status" not in host.gate.syslog.read_text()
 
 
@@ -186,8 +186,8 @@ def test_a_client_that_does_not_read_standard_error_does_not_hold_the_lock(host:
     assert "|60|20\t" in request
     # The shell reports the step that its timeout has killed.
     host.open_session(request.replace("|60|20\t", "|1|20\t") + f"\tstep|{ENDLESS_COMMAND}", stderr=write_fd)
-    wait_until(lambda: host.state(change) in ("failed", "unrestored"), "the end of the change")
-    wait_until(lambda: not host.is_locked(), "the lock")
+    wait_until(lambda: host.state(change) in ("failed", "unrestored"), "the end of the change", 30)
+    wait_until(lambda: not host.is_locked(), "the lock", 30)
 
 
 def test_lock_hold_time_is_limited_even_without_contention(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -21,7 +21,6 @@ from bot.core.visit.probe import Unknown
 from bot.probes import expected_paths, flow_attempts, flow_capture, ipvs_servers, sysctl_net
 from tests.core.gate.requests import plan_case
 from tests.fakes.gate import GateHost, make_change
-from tests.fakes.host import wait_until
 from tests.shells import EACH_SYSTEM
 from tests.support.action_cases import CASES_WITH_PLAN
 from tests.support.gate import (
@@ -42,6 +41,7 @@ from tests.support.gate import (
     set_sysctl,
     visit,
 )
+from tests.support.waiting import wait_until
 
 __all__ = ["gate", "pytestmark", "running_gate"]
 

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from bot.core.visit.probe import Unknown
-from tests.fakes.host import wait_until
 from tests.fakes.runbooks import RunbookHost
+from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.needs("root")
 
@@ -60,7 +60,7 @@ def test_a_check_that_hangs_is_critical_runs_once_and_delays_no_other_probe(debi
     assert results["good"].status == "ok"
     assert not isinstance(visit.facts("identity"), Unknown)
     (child,) = debian.logged()
-    wait_until(lambda: not Path(f"/proc/{child}/fd/1").exists(), "the end of the child")
+    wait_until(lambda: not Path(f"/proc/{child}/fd/1").exists(), "the end of the child", 30)
 
 
 def test_checks_run_at_the_same_time(host: RunbookHost) -> None:

@@ -17,8 +17,8 @@ from bot.core.change.script_output import OMITTED_MARKER
 from bot.engine.change.apply import outcome_of_answer
 from bot.engine.change.reconcile import settle_outcome
 from bot.engine.change.revert import inverse_change
-from tests.fakes.host import wait_until
 from tests.fakes.runbooks import IDS, RunbookHost
+from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.needs("root")
 
@@ -233,7 +233,7 @@ def test_the_time_limit_kills_the_script_with_its_descendants(host: RunbookHost)
     assert (outcome.state, "timed out after 6 s" in outcome.reason) == (ChangeState.FAILED, True)
     _, *pids = host.logged()
     assert len(pids) == 4
-    wait_until(lambda: not any(map(is_running, pids)), "the end of the descendants")
+    wait_until(lambda: not any(map(is_running, pids)), "the end of the descendants", 30)
 
 
 def test_only_the_end_of_a_long_output_is_kept(host: RunbookHost) -> None:

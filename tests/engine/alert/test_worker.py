@@ -33,6 +33,7 @@ from tests.fakes.changes import ChangeHarness as Patient
 from tests.fakes.changes import CrashCounter, CrashingPort, Killed
 from tests.fakes.clock import START
 from tests.fakes.fleet import FakeFleet
+from tests.support.waiting import async_wait_until
 
 
 @pytest.fixture
@@ -215,7 +216,7 @@ async def test_slow_summary_post_does_not_delay_new_alerts(
         worker_task = tasks.create_task(bot.run())
         await summary_started.wait()
         await bot.enqueue(make_delivery(make_alert(instance="node-4", alertname="Web")))
-        await _wait_until(lambda: "Web" in str(world.messages))
+        await async_wait_until(lambda: "Web" in str(world.messages))
         worker_task.cancel()
 
 
@@ -520,7 +521,7 @@ async def test_one_bot_processes_alerts_and_another_takes_over_when_it_dies(worl
         assert not world.chat.messages
         world.clock.tick(61)
         second_worker.wake.set()
-        await _wait_until(lambda: not second_worker.inbox.open_group_count and len(world.messages) == 2)
+        await async_wait_until(lambda: not second_worker.inbox.open_group_count and len(world.messages) == 2)
         worker_task.cancel()
     assert len(world.diagnoser.asked) == 2
     assert (await worker.inbox.index()).worker == "two"
@@ -550,7 +551,7 @@ async def test_stalled_bot_drops_alerts_that_another_bot_took_over(world: AlertH
             await other.enqueue(make_delivery(make_alert("resolved", instance="node-3")))
             await other.inbox.update_index(lambda index: index.release_lease("other"))
             resume.set()
-            await _wait_until(lambda: "resolved" in str(world.messages))
+            await async_wait_until(lambda: "resolved" in str(world.messages))
             worker_task.cancel()
     assert [entry["event"] for entry in logged].count("alerts.lost") == 1
     assert len(world.diagnoser.asked) == len(world.chat.posts) == 1
@@ -585,27 +586,21 @@ async def test_worker_loop_survives_errors_and_stops_on_cancel(world: AlertHarne
         worker_task = tasks.create_task(bot.run())
         with structlog.testing.capture_logs() as logged:
             for _ in range(3):
-                await _wait_until(lambda: bot.last_error == "alerts.yaml:1: unknown key")
+                await async_wait_until(lambda: bot.last_error == "alerts.yaml:1: unknown key")
                 bot.wake.set()
-                await _wait_until(lambda: not bot.wake.is_set())
+                await async_wait_until(lambda: not bot.wake.is_set())
         assert [entry["event"] for entry in logged].count("alerts.paused") == 1, "it is logged once"
         world.routes.broken = ""
         world.store.down = "disk full"
-        await _wait_until(lambda: bot.last_error == "disk full")
+        await async_wait_until(lambda: bot.last_error == "disk full")
         world.store.down = ""
-        await _wait_until(lambda: bool(world.chat.threads) and not bot.inbox.open_group_count)
+        await async_wait_until(lambda: bool(world.chat.threads) and not bot.inbox.open_group_count)
         assert not bot.last_error
         for number in range(6):  # several groups at the same time, each once
             await bot.enqueue(make_delivery(make_alert(instance="node-4"), group=f"g{number}"))
-        await _wait_until(lambda: len(world.chat.threads) == 7 and not bot.inbox.open_group_count)
+        await async_wait_until(lambda: len(world.chat.threads) == 7 and not bot.inbox.open_group_count)
         worker_task.cancel()
     assert len(world.diagnoser.asked) == len(world.messages) == 7
-
-
-async def _wait_until(condition: Callable[[], bool]) -> None:
-    async with asyncio.timeout(60):
-        while not condition():
-            await asyncio.sleep(0.01)
 
 
 async def test_idle_bot_logs_no_lost_alerts_on_takeover(world: AlertHarness) -> None:
@@ -615,10 +610,10 @@ async def test_idle_bot_logs_no_lost_alerts_on_takeover(world: AlertHarness) -> 
     with structlog.testing.capture_logs() as logged:
         async with asyncio.TaskGroup() as tasks:
             worker_task = tasks.create_task(idle.run())
-            await _wait_until(lambda: bool(world.chat.threads) and not idle.inbox.open_group_count)
+            await async_wait_until(lambda: bool(world.chat.threads) and not idle.inbox.open_group_count)
             world.clock.tick(61)
             idle.wake.set()
-            await _wait_until(lambda: not idle.wake.is_set())
+            await async_wait_until(lambda: not idle.wake.is_set())
             await other.enqueue(make_delivery(make_alert(instance="node-4"), group="other"))
             assert await other.inbox.claim("other", world.clock.now())
             await other.run_once()

@@ -22,7 +22,7 @@ from bot.engine.change.worker import is_other_worker_alive, write_heartbeat
 from tests.engine.change.slow_host import ALICE, slow_world
 from tests.fakes.approval import POLICY
 from tests.fakes.changes import NODE, ChangeHarness
-from tests.fakes.host import wait_until
+from tests.support.waiting import async_wait_until
 
 EVERY_RISK = frozenset(Risk)
 HALTED = {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"}
@@ -237,9 +237,7 @@ async def test_a_killed_approver_does_not_block_the_host(tmp_path: Path) -> None
     second = (await world.propose(bot, "2")).change
     record = await world.record(first)
     approver = await asyncio.create_subprocess_exec(sys.executable, "-c", APPROVER_SCRIPT, str(tmp_path), first)
-    async with asyncio.timeout(60):
-        while world.host.state(record.change) != "begun":
-            await asyncio.sleep(0.02)
+    await async_wait_until(lambda: world.host.state(record.change) == "begun", every=0.02)
     approver.kill()
     await approver.wait()
     assert (await world.record(first)).state is ChangeState.INTENT
@@ -248,7 +246,7 @@ async def test_a_killed_approver_does_not_block_the_host(tmp_path: Path) -> None
     assert isinstance(postponed, Postponed)
     assert first in postponed.reason, "it names the change that holds the host"
     assert "node-3" in postponed.reason
-    await asyncio.to_thread(wait_until, lambda: world.host.state(record.change) == "reverted", "the automatic revert")
+    await async_wait_until(lambda: world.host.state(record.change) == "reverted", "the automatic revert")
     world.clock.ahead = 130.0
     assert await bot.try_settle_abandoned() is None
     assert (await world.record(first)).state is ChangeState.REVERTED

@@ -9,7 +9,7 @@ from bot.core.hosts.host import Inventory
 from bot.core.people import AccountStatus, Actor
 from tests import phrases
 from tests.fakes.changes import ChangeHarness
-from tests.fakes.host import wait_until
+from tests.support.waiting import wait_until
 
 ALICE = AccountStatus(Actor("slack", "T0TEAM:U0ALICE"))
 SETTLE_DELAY_SECONDS = 600.0

@@ -14,7 +14,7 @@ from bot.engine.change.service import ChangeService
 from bot.engine.change.worker import settle_unfinished
 from bot.engine.ports.store import StoreUnavailable
 from tests.fakes.changes import ChangeHarness, CrashCounter, CrashingPort, Killed
-from tests.fakes.host import wait_until
+from tests.support.waiting import wait_until
 
 
 @pytest.fixture

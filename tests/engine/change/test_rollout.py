@@ -25,6 +25,7 @@ from tests.adapters.slack.cards import read_message
 from tests.engine.change.rollout_fleet import HOST_NAMES, Fleet, request_rollout
 from tests.fakes.approval import BOB, POLICY, make_slack_account
 from tests.fakes.hostile_text import join_runs
+from tests.support.waiting import async_wait_until
 
 pytestmark = pytest.mark.exhaustive(quick=3)
 
@@ -74,8 +75,7 @@ async def test_rollout_continues_after_a_restart(fleet: Fleet) -> None:
     await first.apply_one(record.change.id)  # and dies
     async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
         worker_task = tasks.create_task(second.apply_approved())
-        while fleet.values != ["new"] * len(HOST_NAMES):
-            await asyncio.sleep(0.05)
+        await async_wait_until(lambda: fleet.values == ["new"] * len(HOST_NAMES))
         worker_task.cancel()
     assert [harness.host.write_count for harness in fleet.worlds.values()] == [1] * len(HOST_NAMES)
 

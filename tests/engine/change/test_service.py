@@ -23,6 +23,7 @@ from bot.engine.change.worker import is_other_worker_alive, write_heartbeat
 from tests import phrases
 from tests.fakes.approval import BOB
 from tests.fakes.changes import CONNECTION_FAILURE, NODE, REQUESTER, ChangeHarness
+from tests.support.waiting import async_wait_until
 
 ALICE = AccountStatus(Actor("slack", "T0TEAM:U0ALICE"))
 
@@ -376,9 +377,7 @@ async def test_worker_pauses_during_a_store_outage_and_then_resumes(world: Chang
     world.store.down = "disk full"
     async with asyncio.TaskGroup() as tasks:
         worker_task = tasks.create_task(bot.apply_approved())
-        async with asyncio.timeout(60):
-            while not bot.error_summary:
-                await asyncio.sleep(0.02)
+        await async_wait_until(lambda: bot.error_summary)
         assert bot.error_summary == "disk full"
         assert "apply" not in world.shell.sent, "no journal, no change"
         world.store.down = ""

@@ -27,6 +27,7 @@ from tests.fakes.history import MemoryHistory
 from tests.fakes.notifier import FakeNotifier
 from tests.fakes.store import MemoryStore
 from tests.fakes.sweeping import Crash, CrashingStore, FakeSweepRunner, SchedulerHarness, make_scheduler
+from tests.support.waiting import async_wait_until
 
 SWEEP = Sweep("fleet", IntervalSchedule(900), "all", channel="C0NETOPS")
 QUARTER_HOUR = timedelta(minutes=15)
@@ -115,8 +116,7 @@ async def test_downsampling_batches_run_without_a_pause(clock: FakeClock) -> Non
     bot = make_scheduler(history, clock)
     async with asyncio.TaskGroup() as tasks:
         scheduler_task = tasks.create_task(bot.scheduler.run())
-        while history.left:
-            await asyncio.sleep(0.01)
+        await async_wait_until(lambda: not history.left)
         scheduler_task.cancel()
 
 
