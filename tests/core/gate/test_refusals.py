@@ -12,7 +12,6 @@ from pathlib import Path
 import pytest
 
 from bot.actions.process_terminate import TERMINATE
-from bot.adapters.ssh.installer import MAX_PER_HOUR
 from bot.core.change import host_response
 from bot.core.flow.packet_filter import Leg
 from bot.core.gate.requests import probe_file_name
@@ -44,81 +43,6 @@ from tests.support.gate import (
 from tests.support.waiting import wait_until
 
 __all__ = ["gate", "pytestmark", "running_gate"]
-
-
-def replace_steps(*argv: str) -> str:
-    change = set_sysctl()
-    return make_apply_request(change.model_copy(update={"plan": change.plan.model_copy(update={"steps": (argv,)})}))
-
-
-REFUSALS = {
-    "an unknown verb": ("exec|id", "unknown verb"),
-    "shell code": ("id; exec sh", "unknown verb"),
-    "a script that is not installed": ("run|../gate", "malformed script"),
-    "a key outside the limits": (
-        make_apply_request(set_sysctl(key="net.ipv4.ip_forward")),
-        "host net.ipv4.ip_forward 4096`",
-    ),
-    "a value below the limits": (make_apply_request(set_sysctl("1023")), f"`allow sysctl.set host {KEY} 1023`"),
-    "a value above the limits": (make_apply_request(set_sysctl("65536")), f"{KEY} 65536`"),
-    "an octal value": (make_apply_request(set_sysctl("01024")), f"{KEY} 01024`"),
-    "an exponent": (make_apply_request(set_sysctl("2e3")), f"{KEY} 2e3`"),
-    "a second value": (make_apply_request(set_sysctl("4096 1")), f"{KEY} 4096,1`"),
-    "another namespace": (make_apply_request(set_sysctl(pid="1")), "`allow sysctl.set anywhere"),
-    "reading a secret": (make_apply_request(set_sysctl(key="net.ipv4.tcp_fastopen_key")), "malformed key"),
-    "reading other keys": (VALID_REQUEST.replace(f"{KEY}|equals|4096", "net.ipv4.conf|equals|"), "host net.ipv4.conf`"),
-    "a rollback to a value that the host never had": (make_apply_request(set_sysctl(rollback_value="1")), f"{KEY} 1`"),
-    "a rollback proved by a difference": (VALID_REQUEST.replace("|equals|128", "|differs|128"), f"{KEY} 128`"),
-    "a rollback proved by a later check": (VALID_REQUEST.replace("\tpre|", "\tlast|"), f"{KEY} 128`"),
-    "a revert of a change that never ran": (make_apply_request(revert(set_sysctl())), f"{KEY} 128`"),
-    "a change disguised as a check": (VALID_REQUEST.replace("\tundo|", "\tpre|") + "|equals|", "malformed record"),
-    "no change at all": (re.sub(r"\t(step|undo)[^\t]*", "", VALID_REQUEST), "changes nothing"),
-    "an undeclared command": (replace_steps("sh", "-c", "id"), "does not declare"),
-    "a command of another release": (VALID_REQUEST.replace("step|sysctl.set-", "step|sysctl.set-0"), "not installed"),
-    "a substitution in a word": (VALID_REQUEST.replace(f"{KEY}|4096", f"{KEY}|$(id)"), "malformed value"),
-    "a path as a key": (VALID_REQUEST.replace(KEY, "net/../kernel/core_pattern"), "malformed key"),
-    "a path as an ID": (re.sub(r"^apply\|0\|\w+", "apply|0|../x", VALID_REQUEST), "malformed change ID"),
-    "an extra word": (VALID_REQUEST + "|1", "malformed record"),
-    "a control character": (VALID_REQUEST + "\x1b", "not printable"),
-    "a character outside ASCII": (VALID_REQUEST + "é", "not printable"),
-    "an oversized word": (VALID_REQUEST + "1" * 500, "too long"),
-    "too many records": (VALID_REQUEST + VALID_REQUEST[VALID_REQUEST.rindex("\t") :] * 200, "too many records"),
-    "a probe outside its directory": (f"visit|{NONCE}|1\tprobe|../gate", "malformed record"),
-    "a variable of the shell": (f"visit|{NONCE}|1\twith|PATH|/tmp", "unknown parameter"),
-    "a ready-made packet filter": (f"visit|{NONCE}|1\twith|capture_filters|6 0 0 65535", "unknown parameter"),
-    "code as a destination": (f"visit|{NONCE}|1\twith|flow_to|a;id", "malformed flow_to"),
-    "a secret in a visit": (f"visit|{NONCE}|1\twith|sysctl_path|/proc/sys/net/ipv4/tcp_fastopen_key", "malformed"),
-    "a step without a timeout": (VALID_REQUEST.replace("|60|20\t", "|0|20\t"), "needs a timeout"),
-    "an endless visit": (f"visit|{NONCE}|999999", "too large"),
-}
-
-
-@pytest.mark.parametrize(("request_", "reason"), REFUSALS.values(), ids=REFUSALS)
-def test_forbidden_request_is_refused_logged_and_changes_nothing(gate: GateHost, request_: str, reason: str) -> None:
-    assert reason in gate.send(request_).refusal
-    assert reason in gate.syslog.read_text()
-    assert run_in_netns(gate, "sysctl", "-n", KEY) == "128"
-
-
-@pytest.mark.parametrize(
-    "line", ["touch {}\n", f"f00d\t1\t{VALID_REQUEST}{'1' * 70_000}\n", VALID_REQUEST], ids=["shell", "long", "cut"]
-)
-def test_invalid_request_line_ends_the_session(gate: GateHost, line: str) -> None:
-    file = gate.root / "touched"
-    result = subprocess.run(
-        ["unshare", "-n", *gate.argv], input=line.format(file).encode(), capture_output=True, check=False
-    )
-    assert (result.stdout, result.returncode, file.exists()) == (b"", 77 if line.endswith("\n") else 0, False)
-
-
-@pytest.mark.parametrize(
-    "line",
-    ["deny read", "sign service.restart host a", "allow", "allow sysctl.set a 1", "allow read host"]
-    + [f"allow connect host {pattern}" for pattern in ("10.*", "10.0.0.0/33", "10.0.0/8", "* 1..x")],
-)
-def test_a_malformed_file_refuses_everything(gate: GateHost, line: str) -> None:
-    gate.allow(*LIMITS, line)
-    assert gate.send(VALID_REQUEST).refusal == gate.send(f"visit|{NONCE}|1").refusal == f"{gate.limits}:4 is malformed"
 
 
 def test_the_limits_must_exist_belong_to_root_and_allow_reading(gate: GateHost) -> None:
@@ -191,13 +115,6 @@ def test_process_name_is_rechecked_when_a_delayed_change_runs(gate: GateHost) ->
             fcntl.flock(lock, fcntl.LOCK_UN)
             assert isinstance(answer.result(), host_response.FailedOnHost)
         assert target.poll() is None
-
-
-def test_the_ledger_cannot_be_flooded(tmp_path: Path) -> None:
-    for number in range(MAX_PER_HOUR):
-        (tmp_path / "ledger" / str(number)).mkdir(parents=True)
-    with GateHost(tmp_path).serve(["unshare", "-n"]) as gate:
-        assert "per hour" in gate.send(VALID_REQUEST.replace("apply", "inquire")).refusal
 
 
 @pytest.mark.parametrize(

@@ -146,9 +146,3 @@ def test_only_the_exact_route_is_deleted(router: GateHost, routes: list[str], as
         " ".join(line.split()) for line in after.splitlines()
     }
     assert [line[: len(deleted or line)] for line in removed_lines] == [deleted] * bool(deleted)
-
-
-def test_a_wildcard_for_tables_allows_no_blackhole(gate: GateHost) -> None:
-    gate.allow("allow read", "allow rule.add host 100 all - vpn*")
-    placeholders = {"family": "-4", "priority": "100", "src": "all", "table": "vpn", "type": "blackhole"}
-    assert "not both" in check(gate, write_record("step", "rule.add", "rule add", **placeholders))

@@ -1,0 +1,411 @@
+"""Which requests the gate accepts. It prints an accepted request instead of running it, so these tests need no root."""
+
+import os
+import re
+import shutil
+import subprocess
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from threading import get_native_id
+
+import pytest
+
+from bot.adapters.ssh.installer import MAX_PER_HOUR
+from bot.core.change.change import Change
+from tests.core.gate.requests import check, write_record
+from tests.fakes.gate import GateHost, frame
+from tests.shells import EACH_SYSTEM
+from tests.support.gate import KEY, LIMITS, NONCE, VALID_REQUEST, make_apply_request, revert, set_sysctl
+
+PRINT_CHANGE = r"""main() { printf '%s\0%s' "$CHANGE" "$gate_settings$gate_other_functions"; }"""
+DRY_RUN = {
+    "change": "",
+    "visit": "now() { :; }; run_visit() { export -p; }",
+    **dict.fromkeys(("precheck", "apply", "confirm", "inquire"), PRINT_CHANGE),
+}
+CONNECT = "\twith|".join(
+    ("visit|n|1", "flow_to|127.0.0.1", "flow_port|9", "flow_protocol|tcp", "flow_pid|0", "flow_attempts|1")
+)
+
+
+@pytest.fixture(scope="module", params=EACH_SYSTEM)
+def running_gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
+    with GateHost(tmp_path_factory.mktemp("gate"), request.param, DRY_RUN).serve() as host:
+        yield host
+
+
+@pytest.fixture
+def gate(running_gate: GateHost) -> Iterator[GateHost]:
+    running_gate.allow(*LIMITS)
+    running_gate.syslog.write_text("")
+    Path(running_gate.layout.ledger).mkdir()
+    yield running_gate
+    shutil.rmtree(running_gate.layout.ledger)
+
+
+def replace_steps(*argv: str) -> str:
+    change = set_sysctl()
+    return make_apply_request(change.model_copy(update={"plan": change.plan.model_copy(update={"steps": (argv,)})}))
+
+
+REFUSALS = {
+    "an unknown verb": ("exec|id", "unknown verb"),
+    "shell code": ("id; exec sh", "unknown verb"),
+    "a script that is not installed": ("run|../gate", "malformed script"),
+    "a key outside the limits": (
+        make_apply_request(set_sysctl(key="net.ipv4.ip_forward")),
+        "host net.ipv4.ip_forward 4096`",
+    ),
+    "a value below the limits": (make_apply_request(set_sysctl("1023")), f"`allow sysctl.set host {KEY} 1023`"),
+    "a value above the limits": (make_apply_request(set_sysctl("65536")), f"{KEY} 65536`"),
+    "an octal value": (make_apply_request(set_sysctl("01024")), f"{KEY} 01024`"),
+    "an exponent": (make_apply_request(set_sysctl("2e3")), f"{KEY} 2e3`"),
+    "a second value": (make_apply_request(set_sysctl("4096 1")), f"{KEY} 4096,1`"),
+    "another namespace": (make_apply_request(set_sysctl(pid="1")), "`allow sysctl.set anywhere"),
+    "reading a secret": (make_apply_request(set_sysctl(key="net.ipv4.tcp_fastopen_key")), "malformed key"),
+    "reading other keys": (VALID_REQUEST.replace(f"{KEY}|equals|4096", "net.ipv4.conf|equals|"), "host net.ipv4.conf`"),
+    "a rollback to a value that the host never had": (make_apply_request(set_sysctl(rollback_value="1")), f"{KEY} 1`"),
+    "a rollback proved by a difference": (VALID_REQUEST.replace("|equals|128", "|differs|128"), f"{KEY} 128`"),
+    "a rollback proved by a later check": (VALID_REQUEST.replace("\tpre|", "\tlast|"), f"{KEY} 128`"),
+    "a revert of a change that never ran": (make_apply_request(revert(set_sysctl())), f"{KEY} 128`"),
+    "a change disguised as a check": (VALID_REQUEST.replace("\tundo|", "\tpre|") + "|equals|", "malformed record"),
+    "no change at all": (re.sub(r"\t(step|undo)[^\t]*", "", VALID_REQUEST), "changes nothing"),
+    "an undeclared command": (replace_steps("sh", "-c", "id"), "does not declare"),
+    "a command of another release": (VALID_REQUEST.replace("step|sysctl.set-", "step|sysctl.set-0"), "not installed"),
+    "a substitution in a word": (VALID_REQUEST.replace(f"{KEY}|4096", f"{KEY}|$(id)"), "malformed value"),
+    "a path as a key": (VALID_REQUEST.replace(KEY, "net/../kernel/core_pattern"), "malformed key"),
+    "a path as an ID": (re.sub(r"^apply\|0\|\w+", "apply|0|../x", VALID_REQUEST), "malformed change ID"),
+    "an extra word": (VALID_REQUEST + "|1", "malformed record"),
+    "a control character": (VALID_REQUEST + "\x1b", "not printable"),
+    "a character outside ASCII": (VALID_REQUEST + "é", "not printable"),
+    "an oversized word": (VALID_REQUEST + "1" * 500, "too long"),
+    "too many records": (VALID_REQUEST + VALID_REQUEST[VALID_REQUEST.rindex("\t") :] * 200, "too many records"),
+    "a probe outside its directory": (f"visit|{NONCE}|1\tprobe|../gate", "malformed record"),
+    "a variable of the shell": (f"visit|{NONCE}|1\twith|PATH|/tmp", "unknown parameter"),
+    "a ready-made packet filter": (f"visit|{NONCE}|1\twith|capture_filters|6 0 0 65535", "unknown parameter"),
+    "code as a destination": (f"visit|{NONCE}|1\twith|flow_to|a;id", "malformed flow_to"),
+    "a secret in a visit": (f"visit|{NONCE}|1\twith|sysctl_path|/proc/sys/net/ipv4/tcp_fastopen_key", "malformed"),
+    "a step without a timeout": (VALID_REQUEST.replace("|60|20\t", "|0|20\t"), "needs a timeout"),
+    "an endless step": (VALID_REQUEST.replace("|60|20\t", "|1201|20\t"), "step timeout is too large"),
+    "a late rollback": (VALID_REQUEST.replace("|60|20\t", "|60|601\t"), "confirmation time is too large"),
+    "a word as a guard": (VALID_REQUEST.replace("|60|20\t", "|60|20|x\t"), "malformed list of guards"),
+    "a path as the reverted change": (VALID_REQUEST.replace("||", "|../x|", 1), "malformed change ID"),
+    "an unknown comparison": (VALID_REQUEST.replace("|equals|4096", "|like|4096"), "malformed comparison"),
+    "a proof from the client": (VALID_REQUEST.replace("\tundo|", "\tproven|"), "malformed record"),
+    "a step to the present value": (make_apply_request(set_sysctl("128")), f"{KEY} 128`"),
+    "persisting the present value": (VALID_REQUEST.replace("\tundo|", "\tlasting|"), f"{KEY} 128`"),
+    "only a rollback": (re.sub(r"\tstep[^\t]*", "", VALID_REQUEST), "changes nothing"),
+    "a precheck outside the limits": (make_apply_request(set_sysctl("1")).replace("apply", "precheck"), f"{KEY} 1`"),
+    "an oversized head": (f"visit|{'n' * 2000}|1", "head is too long"),
+    "punctuation in a nonce": ("visit|a;b|1", "malformed nonce"),
+    "a repeated probe": ("visit|n|1" + "\tprobe|identity.0" * 2, "named twice"),
+    "a parameter with two values": ("visit|n|1\twith|flow_port|1|2", "unknown parameter"),
+    "a flow without a port": (CONNECT.replace("\twith|flow_port|9", ""), "incomplete"),
+    "a flow without a protocol": (CONNECT.replace("\twith|flow_protocol|tcp", ""), "incomplete"),
+    "a flow without a PID": (CONNECT.replace("\twith|flow_pid|0", ""), "incomplete"),
+    "an oversized URL": (f"{CONNECT}\twith|request_path|/{'a' * 12_000}", "URL is too long"),
+    "too many paths": ("visit|n|1\twith|expected_paths|" + "a ::1 9 tcp " * 257, "too many paths"),
+    "too many captures": ("visit|n|1\twith|capture_pids|" + "0 " * 65, "too many namespaces"),
+    "an endless visit": (f"visit|{NONCE}|999999", "too large"),
+}
+
+
+@pytest.mark.parametrize(("request_", "reason"), REFUSALS.values(), ids=REFUSALS)
+def test_forbidden_request_is_refused_logged_and_changes_nothing(gate: GateHost, request_: str, reason: str) -> None:
+    answer = gate.send(request_)
+    assert reason in answer.refusal
+    assert reason in gate.syslog.read_text()
+    assert b"STEPS" not in answer.stdout
+
+
+@pytest.mark.parametrize(
+    "line", ["touch {}\n", f"f00d\t1\t{VALID_REQUEST}{'1' * 70_000}\n", VALID_REQUEST], ids=["shell", "long", "cut"]
+)
+def test_invalid_request_line_ends_the_session(gate: GateHost, line: str) -> None:
+    file = gate.root / "touched"
+    result = subprocess.run(gate.argv, input=line.format(file).encode(), capture_output=True, check=False)
+    assert (result.stdout, result.returncode, file.exists()) == (b"", 77 if line.endswith("\n") else 0, False)
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["deny read", "sign service.restart host a", "allow", "allow sysctl.set a 1", "allow read host"]
+    + [f"allow connect host {pattern}" for pattern in ("10.*", "10.0.0.0/33", "10.0.0/8", "* 1..x")],
+)
+def test_a_malformed_file_refuses_everything(gate: GateHost, line: str) -> None:
+    gate.allow(*LIMITS, line)
+    assert gate.send(VALID_REQUEST).refusal == gate.send(f"visit|{NONCE}|1").refusal == f"{gate.limits}:4 is malformed"
+
+
+def test_the_ledger_cannot_be_flooded(tmp_path: Path) -> None:
+    for number in range(MAX_PER_HOUR):
+        (tmp_path / "ledger" / str(number)).mkdir(parents=True)
+    with GateHost(tmp_path, replaced=DRY_RUN).serve() as gate:
+        assert "per hour" in gate.send(VALID_REQUEST.replace("apply", "inquire")).refusal
+
+
+NO_PID = "99999999"
+
+
+def write_route(kind: str, verb: str, **overrides: str) -> str:
+    placeholders = {
+        "family": "-4",
+        "type": "unicast",
+        "to": "10.0.0.0/10",
+        "table": "main",
+        "metric": "0",
+        "via": "10.0.0.1",
+    }
+    return write_record(kind, "route.add", f"route {verb}", **placeholders | overrides)
+
+
+@pytest.mark.parametrize("key", ["net.ipv4", "net.core", "net.ipv6", "net.ipv6.conf", "net.ipv6.conf.all"])
+def test_a_directory_of_sysctls_with_a_secret_cannot_be_read(gate: GateHost, key: str) -> None:
+    gate.allow("allow read", "allow sysctl.set host net.*")
+    assert "malformed key" in gate.send(VALID_REQUEST.replace(f"{KEY}|equals|4096", f"{key}|equals|")).refusal
+
+
+def test_a_route_must_match_every_word_of_its_rule(gate: GateHost) -> None:
+    gate.allow("allow read", "allow route.add host 10.0.0.0/10 main 10.0.0.1 - unicast")
+    step = write_route("step", "add")
+    absent = write_route("pre", "show") + "|equals|absent"
+    assert not check(gate, absent, step, write_route("undo", "delete"))
+    assert "/010" in check(gate, write_route("step", "add", to="10.0.0.0/010")), "ip reads it as octal: /8"
+    assert "blackhole" in check(gate, write_route("step", "add", type="blackhole"))
+    assert "10.0.0.2" in check(gate, absent, step, write_route("undo", "delete", via="10.0.0.2"))
+
+
+def test_a_routing_rule_for_a_table_allows_no_blackhole(gate: GateHost) -> None:
+    gate.allow("allow read", "allow rule.add host 100 all - 7")
+    placeholders = {"family": "-4", "priority": "100", "src": "all", "table": "7"}
+    assert not check(gate, write_record("step", "rule.add", "rule add", **placeholders))
+    assert "blackhole" in check(gate, write_record("step", "rule.add", "rule add", **placeholders, type="blackhole"))
+
+
+def test_a_process_without_a_name_matches_no_rule_for_a_name(gate: GateHost) -> None:
+    gate.allow(*LIMITS, "allow process.realtime host keepalived")
+    rule = "`allow process.realtime host -`"
+    assert rule in check(gate, write_record("step", "process.realtime", "--rr", process=NO_PID))
+    proof = write_record("pre", "process.realtime", "$39", process=NO_PID) + "|equals|0 0"
+    undo = write_record("undo", "process.realtime", "--other", process=NO_PID)
+    assert rule in check(gate, *VALID_REQUEST.split("\t")[1:], proof, undo)
+
+
+@pytest.mark.parametrize(("name", "mode"), [("limits", 0o664), ("limits", 0o646), ("", 0o777)])
+def test_limits_that_others_can_write_refuse_everything(gate: GateHost, name: str, mode: int) -> None:
+    path = gate.root / name
+    original_mode = path.stat().st_mode
+    path.chmod(mode)
+    refusal = gate.send(f"visit|{NONCE}|1").refusal
+    path.chmod(original_mode)
+    assert "writable only by root" in refusal
+
+
+def test_the_scripts_reveal_no_files_and_no_services_without_a_rule(gate: GateHost) -> None:
+    assert "malformed argument" in gate.send("run|preflight|/root/.ssh/id_ed25519").refusal
+    assert not gate.send("run|preflight|rc-service|/var/lib/rancher/rke2/bin/crictl").refusal
+    gate.allow()
+    assert "`allow read`" in gate.send("run|services").refusal
+
+
+def test_a_wildcard_for_tables_allows_no_blackhole(gate: GateHost) -> None:
+    gate.allow("allow read", "allow rule.add host 100 all - vpn*")
+    placeholders = {"family": "-4", "priority": "100", "src": "all", "table": "vpn", "type": "blackhole"}
+    assert "not both" in check(gate, write_record("step", "rule.add", "rule add", **placeholders))
+
+
+@pytest.mark.parametrize(
+    ("rule", "pid", "allowed"),
+    [
+        ("sysctl.set host", "", True),
+        ("sysctl.set host", "1", False),
+        ("sysctl.set anywhere", "1", True),
+        ("link.set anywhere", "", False),
+        ("sysctl.set host net.*.somaxconn 1,4096 # a comment", "", True),
+        ("sysctl.set host net.core", "", False),
+        ("sysctl.set host net.ipv4.*", "", False),
+        ("sysctl.set host net.*.somax", "", False),
+        ("sysctl.set host * 4096..4096", "", True),
+        ("sysctl.set host * 04096", "", False),
+        ("sysctl.set host * 4096 extra", "", False),
+    ],
+)
+def test_a_rule_must_match_the_action_the_place_and_every_word(
+    gate: GateHost, rule: str, pid: str, allowed: bool
+) -> None:
+    gate.allow("allow read", f"allow {rule}")
+    assert gate.send(make_apply_request(set_sysctl(pid=pid))).status == (0 if allowed else 77)
+
+
+THROUGH_MOUNT = write_record("step", "sysctl.set", "<netns> sysctl -w", netns="/run/netns/a", key=KEY, value="1")
+RELOAD = write_record("step", "service.reload", "systemctl reload", unit="nginx.service")
+SET_UDP_TIMEOUT = write_record("step", "ipvs.timeouts", "0 0 <udp>", udp="60")
+STEPS = {
+    "an undo command": (
+        "module.load host",
+        write_record("step", "module.load", "rmmod <", module="sch_fq"),
+        "may only restore",
+    ),
+    "an unproven undo": (
+        "module.load host",
+        write_record("undo", "module.load", "rmmod <", module="sch_fq"),
+        "may only restore",
+    ),
+    "a mounted namespace": ("sysctl.set host", THROUGH_MOUNT, "anywhere"),
+    "a host command in a namespace": ("service.reload anywhere", RELOAD.replace("|0|", "|1|"), "malformed pid"),
+    "one of several units": (
+        "service.restart host a.socket",
+        write_record("step", "service.restart", "systemctl stop", **{"units...": "b.socket;a.socket"}),
+        "b.socket,a.socket`",
+    ),
+    "values that stay as they are": ("ipvs.timeouts host 1 1 60", SET_UDP_TIMEOUT, ""),
+    "the value that changes": ("ipvs.timeouts host 60 60 1", SET_UDP_TIMEOUT, "* * 60`"),
+    "an undeclared script": (
+        "script.run host",
+        write_record("step", "script.run", "netdiag-script run", script="fix"),
+        "runbooks does not exist",
+    ),
+}
+
+
+@pytest.mark.parametrize(("rule", "record", "reason"), STEPS.values(), ids=STEPS)
+def test_a_rule_allows_a_command_only_in_its_declared_role(gate: GateHost, rule: str, record: str, reason: str) -> None:
+    gate.allow("allow read", f"allow {rule}")
+    refusal = check(gate, record)
+    assert reason in refusal if reason else not refusal
+
+
+def test_a_process_is_checked_again_before_its_step_and_a_thread_is_refused(gate: GateHost) -> None:
+    gate.allow("allow read", "allow process.realtime host")
+    request = "apply|0|c1||0|60|30\t" + write_record("step", "process.realtime", "--rr", process="{}")
+    assert f"SAME && named {os.getpid()} ".encode() in gate.send(request.format(os.getpid())).stdout
+    with ThreadPoolExecutor() as pool:
+        assert "is a thread" in gate.send(request.format(pool.submit(get_native_id).result())).refusal
+
+
+@pytest.mark.parametrize(
+    ("patterns", "destination", "allowed"),
+    [
+        ("127.0.0.0/9 9 tcp", "127.127.0.1", True),
+        ("127.0.0.0/9", "127.128.0.1", False),
+        ("127.0.0.0/8 1..8,10", "127.0.0.1", False),
+        ("127.0.0.0/8 9 udp", "127.0.0.1", False),
+        ("127.0.0.0/8", "127.0.0.1.example", False),
+        ("127.0.0.0/8", "0127.0.0.1", False),
+        ("127.0.0.0/8", "383.0.0.1", False),
+        ("::/127", "::1", True),
+        ("::/128", "::1", False),
+        ("0.0.0.0/0", "::1", False),
+    ],
+)
+def test_a_connection_must_match_its_rule(gate: GateHost, patterns: str, destination: str, allowed: bool) -> None:
+    gate.allow("allow read", f"allow connect host {patterns}")
+    assert re.search(
+        rf"flow_attempts=.{allowed:d}", gate.send(CONNECT.replace("127.0.0.1", destination)).stdout.decode()
+    )
+
+
+VISITS = {
+    "flow_attempts": (
+        CONNECT.replace("flow_pid|0", "flow_pid|7"),
+        "connect anywhere 127.0.0.1 9 tcp",
+        "flow_attempts=.0",
+    ),
+    "expected_paths": (
+        "visit|n|1\twith|expected_paths|a ::1 8 tcp b ::1 9 tcp",
+        "connect host ::1 8 tcp",
+        "expected_paths=..\n",
+    ),
+    "flow_capture": ("visit|n|1\twith|capture_pids|7 0", "capture anywhere", "capture_pids=..\n"),
+    "ipvs_servers": ("visit|n|1\twith|ipvs_removed_server|anywhere ::1 9 tcp", "connect anywhere ::1 9 tcp", ""),
+}
+
+
+@pytest.mark.parametrize("probe", VISITS)
+def test_a_probe_without_its_rule_is_skipped_and_loses_its_parameter(gate: GateHost, probe: str) -> None:
+    request, missing_rule, cleared_parameter = VISITS[probe]
+    gate.allow("allow read", "allow connect host * 9", "allow capture host")
+    output = gate.send(f"{request}\tprobe|{probe}.0").stdout.decode()
+    assert f"`allow {missing_rule}`" in output
+    assert re.search(cleared_parameter, output)
+
+
+def add_to_ledger(gate: GateHost, change: Change, state: str) -> Path:
+    entry = Path(gate.layout.ledger, change.id)
+    entry.mkdir()
+    plan, _ = gate.send(make_apply_request(change)).stdout.split(b"\0")
+    (entry / "change").write_bytes(plan)
+    (entry / "state").write_text(f"{state} 1\n")
+    return entry
+
+
+ROLLBACKS = {
+    "of a confirmed change": ("confirmed", "", "", True),
+    **{f"of a change that is {state}": (state, "", "", False) for state in ("applied", "stale", "reverted")},
+    "without a precondition": ("confirmed", "\tpre|", "\tpost|", False),
+    "to another value": ("confirmed", f"{KEY}|128\t", f"{KEY}|127\t", False),
+}
+
+
+@pytest.mark.parametrize(("state", "old", "new", "allowed"), ROLLBACKS.values(), ids=ROLLBACKS)
+def test_a_rollback_may_leave_the_limits_only_for_the_earlier_value(
+    gate: GateHost, state: str, old: str, new: str, allowed: bool
+) -> None:
+    change = set_sysctl()
+    add_to_ledger(gate, change, state)
+    assert gate.send(make_apply_request(revert(change)).replace(old, new)).status == (0 if allowed else 77)
+
+
+def test_a_rollback_value_that_was_only_allowed_is_not_proven(gate: GateHost) -> None:
+    change = set_sysctl(rollback_value="2000")
+    add_to_ledger(gate, change, "confirmed")
+    gate.allow("allow read", f"allow sysctl.set host {KEY} 4096")
+    assert f"{KEY} 2000`" in gate.send(make_apply_request(revert(change))).refusal
+
+
+def test_a_confirmation_persists_only_what_is_in_the_ledger_and_still_allowed(gate: GateHost) -> None:
+    change = set_sysctl()
+    change = change.model_copy(update={"plan": change.plan.model_copy(update={"lasting": change.plan.steps})})
+    request = make_apply_request(change).replace("apply", "confirm").replace("|4096", "|2000")
+    assert b"act lasting" not in gate.send(request).stdout
+    entry = add_to_ledger(gate, change, "applied")
+    assert f"act lasting 0 'sysctl' '-w' '{KEY}=4096'".encode() in gate.send(request).stdout
+    gate.allow("allow read")
+    assert re.findall(rb"act (\w+)", gate.send(request).stdout) == [b"step"]
+    (entry / "change").write_bytes(change.canonical_json())
+    assert "not applied through the gate" in gate.send(request).refusal
+
+
+def test_an_inquiry_about_a_forbidden_change_neither_runs_nor_stores_its_commands(gate: GateHost) -> None:
+    answer = gate.send(make_apply_request(set_sysctl("1")).replace("apply", "inquire"))
+    assert (answer.status, KEY.encode() in answer.stdout) == (0, False)
+
+
+@pytest.mark.parametrize("verb", ["check", "apply", "confirm"])
+def test_a_ledger_that_others_can_write_is_not_trusted(gate: GateHost, verb: str) -> None:
+    Path(gate.layout.ledger).chmod(0o775)
+    assert "writable only by root" in gate.send(VALID_REQUEST.replace("apply", verb)).refusal
+
+
+def test_a_request_needs_the_protocol_the_limits_and_the_rule_for_reading(gate: GateHost) -> None:
+    assert "protocol" in gate.send(VALID_REQUEST, protocol=2).refusal
+    gate.allow("allow sysctl.set host")
+    assert "`allow read`" in gate.send(VALID_REQUEST).refusal
+    gate.limits.unlink()
+    assert "is missing" in gate.send(VALID_REQUEST).refusal
+
+
+@pytest.mark.parametrize(("keys", "status"), [("b\nc\na", 0), ("a\n", 77), ("b\n", 77), ("a\n#b\n", 77), ("", 77)])
+def test_a_session_ends_when_a_key_is_removed(gate: GateHost, tmp_path: Path, keys: str, status: int) -> None:
+    file = tmp_path / "authorized_keys"
+    file.write_text("# keys\na\nb\n")
+    script = tmp_path / "gate"
+    script.write_text((gate.root / "current/gate").read_text().replace("KEYS=''", f"KEYS={file}"))
+    argv = [word.replace(f"{gate.root}/current/gate", str(script)) for word in gate.argv]
+    with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as session:
+        session.stdin.write(frame("run|greet|first"))
+        assert session.stdout.readline() == b"bf00d\n"
+        file.write_text(keys)
+        output, _ = session.communicate(frame("run|greet|second"))
+    assert (session.returncode, b"second" in output) == (status, status == 0)
