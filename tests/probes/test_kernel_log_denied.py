@@ -11,15 +11,17 @@ from bot.probes import kernel_log
 DENY_DMESG = "dmesg() { echo 'dmesg: Operation not permitted' >&2; return 1; }\njournalctl() { return 1; }\n"
 
 
-def run_denied(*prefix: str) -> subprocess.CompletedProcess[str]:
-    argv = [*prefix, "sh", "-c", DENY_DMESG + kernel_log.SCRIPT]
+def run_denied(*prefix: str, script: str = kernel_log.SCRIPT) -> subprocess.CompletedProcess[str]:
+    argv = [*prefix, "sh", "-c", DENY_DMESG + script]
     return subprocess.run(argv, capture_output=True, text=True, timeout=30, check=False)
 
 
-def test_on_a_real_host_the_probe_fails_with_the_reason() -> None:
-    if Path("/run/systemd/container").exists() or not Path("/proc/sys/net/core/netdev_max_backlog").exists():
-        pytest.skip("the tests are running in a container")
-    result = run_denied()
+def test_on_a_real_host_the_probe_fails_with_the_reason(tmp_path: Path) -> None:
+    # The tests often run in a container themselves, so the script reads a directory with the files of a host.
+    for sysctl in ("somaxconn", "netdev_max_backlog"):
+        (tmp_path / sysctl).touch()
+    script = kernel_log.SCRIPT.replace("/proc/sys/net/core", str(tmp_path)).replace("/run/systemd", str(tmp_path))
+    result = run_denied(script=script)
     assert result.returncode == 1
     assert "Operation not permitted" in result.stderr
 

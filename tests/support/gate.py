@@ -27,6 +27,10 @@ NONCE = "n" * 32
 LIMITS = ("allow read", f"allow sysctl.set host {KEY} 1024..65535", "allow service.reload host nginx.service")
 IDS = (f"c{number}" for number in count())
 pytestmark = pytest.mark.needs("root")
+without_busybox = pytest.mark.parametrize(
+    "running_gate", [system for system in EACH_SYSTEM if system.values != ("busybox",)], indirect=True
+)
+"""For tests that need iproute2's `ip` or a replaced tool: BusyBox's shell prefers its own applets to PATH."""
 
 
 @pytest.fixture(scope="module", params=EACH_SYSTEM)

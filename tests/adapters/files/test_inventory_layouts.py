@@ -22,6 +22,9 @@ from bot.core.hosts.host import Inventory
 from bot.core.hosts.ssh_arguments import parse_jump_command, parse_ssh_arguments
 
 CASES = sorted((Path(__file__).parent / "inventories").glob("*.yaml"))
+CASES_THAT_ANSIBLE_READS = [
+    file for file in CASES if yaml.load(file.read_text(), yaml.CSafeLoader).get("ansible", True)
+]
 
 
 def write_case(file: Path, directory: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
@@ -71,11 +74,9 @@ exit 255
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("file", CASES, ids=lambda file: file.stem)
+@pytest.mark.parametrize("file", CASES_THAT_ANSIBLE_READS, ids=lambda file: file.stem)
 def test_ssh_logins_match_those_that_ansible_uses(file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     case = write_case(file, tmp_path, monkeypatch)
-    if not case.get("ansible", True):
-        pytest.skip("Ansible reads only a part of it")
     monkeypatch.setenv("PATH", sysconfig.get_path("scripts"), prepend=os.pathsep)  # where ansible-core is installed
     inventory = load_inventory(Path(case["inventory"]))
     assert_matches_case(inventory, {**case, **case.get("with_ansible", {})}, tmp_path)

@@ -84,11 +84,15 @@ def test_leading_noise_is_accepted_only_if_allowed(noise: bytes, stdout: bytes) 
         assert (frame.status == 0) is (not noise or banner_bytes > 0)
 
 
-@pytest.mark.parametrize("bulk", [False, True])
-@pytest.mark.parametrize("shell", EACH_LOGIN_SHELL)
+@pytest.mark.parametrize(
+    ("shell", "bulk"),
+    [
+        *(pytest.param(line, False, marks=mark_programs(line.split()[0])) for line in SHELL_LINES),
+        # Only bash leaves input that it does not need yet in the pipe.
+        *((line, True) for line in SHELL_LINES if "bash" in line),
+    ],
+)
 def test_every_shell_frames_a_program_and_survives_it(shell: str, bulk: bool) -> None:
-    if bulk and "bash" not in shell:
-        pytest.skip("only bash leaves on the pipe what it did not need yet")
     programs = {"a": "echo one; exit 3", "b": "if", "c": "printf '%s' \"it's\"", "d": "cat; set -e; false", "e": ":"}
     text = b"".join(wrap_program(program, nonce * 16, bulk=bulk) for nonce, program in programs.items())
     result = subprocess.run(shell.split(), input=text, capture_output=True, timeout=30, check=False)

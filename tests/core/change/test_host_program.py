@@ -295,10 +295,9 @@ def test_a_full_or_read_only_disk_is_refused_before_anything_is_done(host: FileH
     assert host.write_count == 0
 
 
+@pytest.mark.parametrize("host", ["dash", "bash"], indirect=True)  # BusyBox has these tools built in
 @pytest.mark.parametrize("tool", ["setsid", "timeout", "od"])
 def test_a_host_without_a_needed_tool_is_refused(host: FileHost, tool: str) -> None:
-    if host.shell[0] == "busybox":
-        pytest.skip("this busybox has its tools built in")
     host.restrict_tools(tool)
     change = host.change()
     refused = host.apply(change)

@@ -19,7 +19,7 @@ from bot.core.change.host_program import compose_apply_program
 from bot.core.change.host_response import Applied, FailedOnHost, HostResponse, Stale, parse_response
 from tests.core.gate.requests import run_step, start, write_record
 from tests.fakes.gate import GateHost
-from tests.support.gate import KEY, gate, run_in_netns, running_gate, send, set_sysctl  # noqa: F401
+from tests.support.gate import KEY, gate, run_in_netns, running_gate, send, set_sysctl, without_busybox  # noqa: F401
 from tests.support.namespaces import wait_for_sleeper
 
 pytestmark = pytest.mark.needs("root")
@@ -47,8 +47,6 @@ echo >>{fifo}.calls
 @contextmanager
 def plan_for_moving_process(gate: GateHost, fifo: Path, link: str, call: int) -> Iterator[Change]:
     """The process returns to the host's namespace right after the link was read for the `call`th time."""
-    if Path(gate.layout.shell).resolve().name == "busybox":
-        pytest.skip("this busybox prefers its own readlink")
     os.mkfifo(fifo)
     gate.allow("allow read", f"allow sysctl.set anywhere {KEY}")
     wrapper = Path(gate.layout.path.partition(":")[0]) / "readlink"
@@ -81,6 +79,7 @@ def apply_in_mode(gate: GateHost, mode: str, change: Change) -> HostResponse:
     return parse_response(result.stdout, result.returncode, "0", change.plan)
 
 
+@without_busybox
 @pytest.mark.parametrize("mode", ["root", "gate"])
 @pytest.mark.parametrize(
     "move",
@@ -97,6 +96,7 @@ def test_a_change_does_not_follow_a_process_to_the_host(
     assert isinstance(answer, outcome)
 
 
+@without_busybox
 @pytest.mark.parametrize("mode", ["root", "gate"])
 def test_a_rollback_does_not_follow_a_process_to_the_host(gate: GateHost, tmp_path: Path, mode: str) -> None:
     run_in_netns(gate, "sysctl", "-w", f"{KEY}=777")

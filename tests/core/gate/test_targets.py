@@ -9,7 +9,7 @@ import pytest
 
 from tests.core.gate.requests import check, run_step, start, write_record
 from tests.fakes.gate import GateHost
-from tests.support.gate import IDS, gate, run_in_netns, running_gate  # noqa: F401
+from tests.support.gate import IDS, gate, run_in_netns, running_gate, without_busybox  # noqa: F401
 from tests.support.namespaces import wait_for_sleeper
 
 pytestmark = pytest.mark.needs("root")
@@ -73,8 +73,6 @@ def test_process_rule_matches_the_full_name_and_rejects_threads(gate: GateHost, 
 
 @pytest.fixture
 def router(gate: GateHost) -> GateHost:
-    if Path(gate.layout.shell).resolve().name == "busybox":
-        pytest.skip("this busybox prefers its own ip, and the actions need that of iproute2")
     run_in_netns(gate, "sh", "-c", "while ip rule del priority 100 2>&-; do :; done")
     return gate
 
@@ -96,6 +94,7 @@ RULES = {
 }  # fmt: skip
 
 
+@without_busybox
 @pytest.mark.parametrize(("rules", "asked", "deleted"), RULES.values(), ids=RULES)
 def test_only_the_exact_rule_is_deleted(router: GateHost, rules: list[str], asked: dict, deleted: str | None) -> None:
     router.allow("allow read", "allow rule.delete host 100")
@@ -133,6 +132,7 @@ ROUTES = {
 }  # fmt: skip
 
 
+@without_busybox
 @pytest.mark.parametrize(("routes", "asked", "deleted"), ROUTES.values(), ids=ROUTES)
 def test_only_the_exact_route_is_deleted(router: GateHost, routes: list[str], asked: dict, deleted: str | None) -> None:
     router.allow("allow read", "allow route.delete host")
