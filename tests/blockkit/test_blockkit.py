@@ -1,6 +1,5 @@
 """The validator rejects exactly what Slack rejects."""
 
-import json
 from typing import Any
 
 import pytest
@@ -9,11 +8,10 @@ from hypothesis import strategies as st
 
 from bot.blockkit import TEXT_BUDGET, find_violations, text_length
 from tests.support.block_payloads import (
-    CONTRACT_DIR,
     INVALID_PAYLOADS,
     JSON,
-    RESPONSE_ONLY_FIELDS,
     VALID_PAYLOADS,
+    load_public_payloads,
     modal,
     rich,
     section,
@@ -64,15 +62,8 @@ def test_validator_handles_arbitrary_json(value: Any) -> None:
     assert all(violation.pointer.startswith("/") or not violation.pointer for violation in find_violations(value))
 
 
-@pytest.mark.skipif(not CONTRACT_DIR.exists(), reason="the Slack contract data is not beside this checkout")
+@pytest.mark.public_samples
 @pytest.mark.parametrize("directory", ["views", "blocks"])
 def test_every_sample_of_the_contract_is_accepted(directory: str) -> None:
-    samples = [path for path in sorted((CONTRACT_DIR / directory).glob("*.json")) if "changed" not in path.name]
-    assert samples
-    for path in samples:
-        document = json.loads(path.read_text())
-        if document.get("type") in ("modal", "home"):  # Slack adds fields to its views that it does not accept
-            document = {key: part for key, part in document.items() if key not in RESPONSE_ONLY_FIELDS}
-        elif "blocks" not in document:
-            document = [document]
-        assert find_violations(document) == [], path.name
+    for name, payload in load_public_payloads(directory).items():
+        assert find_violations(payload) == [], name

@@ -1,11 +1,12 @@
 """Block Kit payloads that Slack accepts or rejects."""
 
-from pathlib import Path
+import json
 from typing import Any
 
 from hypothesis import strategies as st
 
-CONTRACT_DIR = Path(__file__).parents[3] / "shared" / "contract" / "slack"
+from tests.public_samples import find_public_sample
+
 TITLE = {"type": "plain_text", "text": "Title"}
 # Fields in views that Slack sends, but does not accept.
 RESPONSE_ONLY_FIELDS = {
@@ -21,6 +22,22 @@ RESPONSE_ONLY_FIELDS = {
     "clear_on_close",
     "notify_on_close",
 }
+
+
+def load_public_payloads(directory: str) -> dict[str, Any]:
+    """Other projects' samples of `views` or `blocks` by file name, in the form that an app sends."""
+    payloads = {}
+    for path in sorted(find_public_sample(f"contract/slack/{directory}").glob("*.json")):
+        if "changed" in path.name:  # an event
+            continue
+        document = json.loads(path.read_text())
+        if document.get("type") in ("modal", "home"):
+            document = {key: part for key, part in document.items() if key not in RESPONSE_ONLY_FIELDS}
+        elif "blocks" not in document:
+            document = [document]
+        payloads[path.name] = document
+    assert payloads, f"no samples in {directory}"
+    return payloads
 
 
 def plain(text: str) -> dict[str, Any]:

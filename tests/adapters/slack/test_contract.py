@@ -1,9 +1,7 @@
-"""The bot's calls match Slack's API reference, and the manifest requests exactly the scopes that they need."""
+"""The bot's calls match the table of Slack's methods, and the manifest requests exactly the scopes that they need."""
 
 import asyncio
-import json
 from datetime import timedelta
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -17,9 +15,9 @@ from bot.adapters.slack.session import SCOPES, clean_environment
 from bot.adapters.slack.views import answers as talk
 from bot.adapters.slack.views import home
 from bot.adapters.slack.views import sweeps as plans
-from bot.adapters.slack.views.blocks import File, Message, rich_text_block, text_line
+from bot.adapters.slack.views.blocks import ALT_MAX, File, Message, rich_text_block, text_line
 from bot.adapters.slack.views.forms import run as form
-from bot.blockkit import find_violations
+from bot.blockkit import UPDATE_TEXT_MAX, find_violations
 from bot.core.report.report import Severity
 from bot.core.timestamps import format_timestamp
 from bot.engine.ports.operations import SweepList
@@ -31,11 +29,10 @@ from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import START, FakeClock
 from tests.fakes.hostile_text import find_unescaped_markup
 from tests.fakes.store import MemoryStore
+from tests.public_samples import load_slack_sample
 from tests.support.slack_bot import MANIFEST, make_bot, request_diagnosis
+from tests.support.slack_methods import SLACK_METHODS
 
-ROOT = Path(__file__).parents[3]
-CONTRACT = ROOT.parent / "shared" / "contract" / "slack"
-needs_contract = pytest.mark.skipif(not CONTRACT.exists(), reason="Slack's contract data is not beside this checkout")
 MANIFEST_DATA: dict[str, Any] = yaml.safe_load(MANIFEST.read_text("utf-8"))
 
 METHODS: dict[str, frozenset[str]] = {
@@ -61,11 +58,6 @@ FEATURE_SCOPES = frozenset({"commands", "app_mentions:read"})
 """Scopes that no Web API method needs, but the slash command and the mention event do."""
 
 
-def load_reference(method: str) -> dict[str, Any]:
-    document: dict[str, Any] = json.loads((CONTRACT / "api-ref" / "methods" / f"{method}.json").read_text("utf-8"))
-    return document
-
-
 def test_manifest_requests_exactly_the_scopes_checked_at_startup() -> None:
     assert frozenset(MANIFEST_DATA["oauth_config"]["scopes"]["bot"]) == SCOPES
 
@@ -74,25 +66,27 @@ def test_the_scopes_are_exactly_what_the_calls_and_features_need() -> None:
     assert frozenset().union(*METHODS.values(), FEATURE_SCOPES) == SCOPES
 
 
-@needs_contract
 @pytest.mark.parametrize("method", METHODS)
-def test_method_scopes_match_the_api_reference(method: str) -> None:
-    assert METHODS[method] <= frozenset(load_reference(method)["scope"].get("bot", ()))
-    assert bool(METHODS[method]) == bool(load_reference(method)["scope"].get("bot"))
+def test_the_requested_scopes_allow_each_method(method: str) -> None:
+    assert METHODS[method] <= SLACK_METHODS[method].scopes
+    assert bool(METHODS[method]) == bool(SLACK_METHODS[method].scopes)
 
 
-@needs_contract
 @pytest.mark.parametrize("method", CALLS_PER_MINUTE)
 def test_rate_limit_of_each_method_matches_its_tier(method: str) -> None:
-    assert CALLS_PER_MINUTE[method] == {"t2": 20, "t3": 50, "t4": 100}[load_reference(method)["rate_limits"]]
+    assert CALLS_PER_MINUTE[method] == SLACK_METHODS[method].calls_per_minute
+
+
+def test_the_length_limits_are_those_of_slack() -> None:
+    assert SLACK_METHODS["chat.update"].limits["text"].length == UPDATE_TEXT_MAX
+    assert SLACK_METHODS["files.getUploadURLExternal"].limits["alt_txt"].length == ALT_MAX
 
 
 def load_sample(name: str) -> dict[str, Any]:
-    document: dict[str, Any] = json.loads((CONTRACT / "java-samples" / f"{name}.json").read_text("utf-8"))
-    return document
+    return load_slack_sample(f"java-samples/{name}")
 
 
-@needs_contract
+@pytest.mark.public_samples
 @pytest.mark.parametrize("everywhere", [False, True])
 def test_simulated_enterprise_payloads_use_only_real_slack_fields(everywhere: bool) -> None:
     acme = Organization(org_wide_install=everywhere, teams={"U0BOB": "T0SALES"})
@@ -116,9 +110,9 @@ def test_simulated_enterprise_payloads_use_only_real_slack_fields(everywhere: bo
     assert mention["authorizations"][0].keys() <= real_payload["authorizations"][0].keys()
 
 
-@needs_contract
+@pytest.mark.public_samples
 def test_manifest_matches_the_slack_schema() -> None:
-    schema = json.loads((CONTRACT / "manifest" / "schemas" / "manifest.schema.2.0.0.json").read_text("utf-8"))
+    schema = load_slack_sample("manifest/schemas/manifest.schema.2.0.0")
     assert [error.message for error in Draft7Validator(schema).iter_errors(MANIFEST_DATA)] == []
 
 
@@ -153,7 +147,10 @@ async def exercise_all_features(slack: LocalSlack) -> None:
         await api.open()
         await api.upload("C0NETOPS", card.thread_ts or "", File("all.txt", "Everything", "text"))
         await api.upload(
-            "C0NETOPS", "", File("p.png", "A picture", png=b"png", alt="words"), rich_text_block(text_line("said"))
+            "C0NETOPS",
+            "",
+            File("p.png", "A picture", png=b"png", alt="word " * 300),
+            rich_text_block(text_line("said")),
         )
         await api.post_ephemeral("C0NETOPS", "U0BOB", "", Message("told", ()))
         await api.client.usergroups_users_list(usergroup="S0GROUP")
@@ -161,8 +158,7 @@ async def exercise_all_features(slack: LocalSlack) -> None:
     await bot.end()
 
 
-@needs_contract
-async def test_every_argument_of_every_call_is_in_the_reference() -> None:
+async def test_every_call_has_the_required_arguments_and_no_unknown_one() -> None:
     from netdiag_demo.slack import UserGroup
 
     groups = (UserGroup("S0GROUP", "oncall", "On call", ("U0BOB",)),)
@@ -174,8 +170,10 @@ async def test_every_argument_of_every_call_is_in_the_reference() -> None:
     assert called_methods - set(METHODS) == set()
     assert set(METHODS) - called_methods == set(), "not exercised"
     for call in calls:
-        documented_args = set(load_reference(call.method)["args"]["properties"])
-        assert set(call.args) - documented_args == set(), call.method
+        method = SLACK_METHODS[call.method]
+        assert method.required <= call.args.keys() - {"token"} <= method.arguments, call.method
+        for argument, limit in method.limits.items():
+            assert len(call.args.get(argument, "")) <= limit.length, call.method
         if "chat.post" in call.method or call.method == "chat.update":
             assert call.args.get("text")
 

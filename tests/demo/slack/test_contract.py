@@ -1,51 +1,29 @@
-"""Replies, error codes and payloads match Slack's reference and recordings."""
+"""Replies, error codes and payloads match the table of Slack's methods, and Slack's reference and recordings."""
 
 import json
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 import aiohttp
 import jsonschema
 import pytest
+from slack_sdk.errors import SlackApiError
 
 from netdiag_demo.slack.api import METHODS
-
-CONTRACT = Path(__file__).parents[4] / "shared" / "contract" / "slack"
-REFERENCE = CONTRACT / "api-ref"
-pytestmark = pytest.mark.skipif(
-    not CONTRACT.is_dir(), reason=f"Slack's reference data is not at {CONTRACT.name} beside this checkout"
-)
-
-TOKEN_ERRORS = {"not_authed", "invalid_auth", "token_revoked", "not_allowed_token_type", "missing_scope"}
-
-
-def reference(method: str) -> dict[str, Any]:
-    if method == "auth.teams.list":
-        pytest.skip("this copy of the reference lacks the method")
-    return json.loads((REFERENCE / "methods" / f"{method}.json").read_text("utf-8"))
-
-
-def documented_error_codes(method: str) -> set[str]:
-    """Return every error code that the reference has for a method: listed, common, or in an example."""
-    page = reference(method)
-    example_codes = {
-        item["example"].get("error") for item in page["examples"].values() if isinstance(item["example"], dict)
-    }
-    common = set(json.loads((REFERENCE / "common-errors.json").read_text("utf-8"))["errors"])
-    return set(page.get("errors") or ()) | common | TOKEN_ERRORS | {item for item in example_codes if item}
+from netdiag_demo.slack.rates import TIERS
+from tests.public_samples import load_slack_sample
+from tests.support.slack_methods import COMMON_ERRORS, SLACK_METHODS
 
 
 @pytest.mark.parametrize("name", sorted(METHODS))
-def test_every_method_is_in_the_reference_with_its_scopes_and_tier(name) -> None:
-    page = reference(name)
+def test_every_method_has_the_scopes_and_the_rate_limit_of_slack(name) -> None:
     method = METHODS[name]
-    documented = set((page.get("scope") or {}).get("bot") or ())
+    documented = SLACK_METHODS[name]
     for scope in method.scopes:
-        assert not documented.isdisjoint(scope.format(family) for family in ("channels", "groups", "im"))
-    assert bool(method.scopes) == bool(documented)
-    if page.get("rate_limits") in ("t2", "t3", "t4"):
-        assert method.tier == page["rate_limits"]
+        assert not documented.scopes.isdisjoint(scope.format(family) for family in ("channels", "groups", "im"))
+    assert bool(method.scopes) == bool(documented.scopes)
+    if documented.calls_per_minute:
+        assert TIERS[method.tier].rate * 60 == pytest.approx(documented.calls_per_minute)
 
 
 CALLS: list[tuple[str, dict[str, Any]]] = [
@@ -67,6 +45,7 @@ CALLS: list[tuple[str, dict[str, Any]]] = [
     ("chat.postMessage", {"channel": "C0NETOPS", "text": "x"}),
     ("chat.postEphemeral", {"channel": "C0NETOPS", "user": "U0ALICE", "text": "x"}),
     ("chat.update", {"channel": "C0NETOPS", "ts": "TS", "text": "y"}),
+    ("chat.delete", {"channel": "C0NETOPS", "ts": "TS"}),
     ("chat.getPermalink", {"channel": "C0NETOPS", "message_ts": "TS"}),
     ("reactions.add", {"channel": "C0NETOPS", "timestamp": "TS", "name": "eyes"}),
     (
@@ -81,21 +60,53 @@ CALLS: list[tuple[str, dict[str, Any]]] = [
 ]
 
 
-@pytest.mark.parametrize(("method", "arguments"), CALLS, ids=[name for name, _ in CALLS])
-async def test_replies_match_the_reference(slack, client, method, arguments) -> None:
+async def call(slack, client, method: str, arguments: dict[str, Any]) -> dict[str, Any]:
+    """Replace the placeholders of `CALLS`, and return the reply."""
     posted = await client.chat_postMessage(channel="C0NETOPS", text="first")
     slack.state.manifest = slack.state.manifest.__class__(scopes=slack.state.manifest.scopes | {"team:read"})
     placeholders = {"TS": posted["ts"], "TRIGGER": slack.state.create_trigger_id("U0ALICE")}
     resolved_arguments = {
         key: placeholders.get(value, value) if isinstance(value, str) else value for key, value in arguments.items()
     }
-    reply = (await client.api_call(method, json=resolved_arguments)).data
-    page = reference(method)
+    return (await client.api_call(method, json=resolved_arguments)).data
+
+
+@pytest.mark.parametrize(("method", "arguments"), CALLS, ids=[name for name, _ in CALLS])
+async def test_replies_have_the_documented_fields(slack, client, method, arguments) -> None:
+    assert method == "api.test" or arguments.keys() <= SLACK_METHODS[method].arguments
+    assert (await call(slack, client, method, arguments)).keys() >= SLACK_METHODS[method].reply
+
+
+@pytest.mark.parametrize(
+    ("method", "omitted"), [(name, argument) for name, _ in CALLS for argument in sorted(SLACK_METHODS[name].required)]
+)
+async def test_a_call_without_a_required_argument_is_rejected(slack, client, method, omitted) -> None:
+    arguments = {key: value for key, value in dict(CALLS)[method].items() if key != omitted}
+    with pytest.raises(SlackApiError) as rejection:
+        await call(slack, client, method, arguments)
+    assert rejection.value.response["error"] in SLACK_METHODS[method].errors | COMMON_ERRORS
+
+
+@pytest.mark.parametrize(
+    ("method", "argument"), [(name, argument) for name, method in SLACK_METHODS.items() for argument in method.limits]
+)
+async def test_an_argument_is_accepted_up_to_its_limit(slack, client, method, argument) -> None:
+    limit = SLACK_METHODS[method].limits[argument]
+    unit = [{"text": "x"}] if argument == "attachments" else "x"
+    arguments = dict(CALLS)[method]
+    assert (await call(slack, client, method, arguments | {argument: unit * limit.length}))["ok"]
+    with pytest.raises(SlackApiError, match=limit.error):
+        await call(slack, client, method, arguments | {argument: unit * (limit.length + 1)})
+
+
+@pytest.mark.public_samples
+@pytest.mark.parametrize(("method", "arguments"), CALLS, ids=[name for name, _ in CALLS])
+async def test_replies_match_the_schema_in_the_reference(slack, client, method, arguments) -> None:
+    reply = await call(slack, client, method, arguments)
+    page = load_slack_sample(f"api-ref/methods/{method}")
     # `oneOf` in the reference refers to schemas that it does not define, so several branches always match.
     output = json.loads(json.dumps(page["output"] or {}).replace('"oneOf"', '"anyOf"'))
     jsonschema.validate(reply, {**output, "type": "object"})
-    documented = page["args"]["properties"]
-    assert method == "api.test" or set(resolved_arguments) <= set(documented)
 
 
 INVALID_ARGUMENTS: list[dict[str, Any]] = [
@@ -121,16 +132,14 @@ async def test_invalid_arguments_return_only_documented_error_codes(slack, clien
             async with session.post(f"{slack.api_url}{method}", json=resolved_arguments) as reply:
                 assert reply.status == 200
                 returned_codes.add((await reply.json()).get("error", ""))
-    assert returned_codes - {""} <= documented_error_codes(method)
+    assert returned_codes - {""} <= SLACK_METHODS[method].errors | COMMON_ERRORS
 
 
 # -- payloads -----------------------------------------------------------------------------------------------------
 
-REPLAY = CONTRACT / "replay"
-
 
 def load_recorded_payload(file: str, name: str) -> dict[str, Any]:
-    return json.loads((REPLAY / f"{file}.json").read_text("utf-8"))[name]
+    return load_slack_sample(f"replay/{file}")[name]
 
 
 def shape(value: Any, path: str = "") -> Iterator[tuple[str, str]]:
@@ -170,6 +179,7 @@ async def last_payload(slack, socket) -> Any:
         yield last
 
 
+@pytest.mark.public_samples
 @pytest.mark.parametrize("name", ["slashCommand", "slashCommandWithArgs"])
 async def test_slash_command_payload_matches_the_recording(slack, last_payload, name) -> None:
     await slack.command("alice", "#netops", "/netdiag some arguments")
@@ -177,6 +187,7 @@ async def test_slash_command_payload_matches_the_recording(slack, last_payload, 
     assert set(shape(actual)) == set(shape(load_recorded_payload("slash-commands-slack", name)))
 
 
+@pytest.mark.public_samples
 async def test_view_submission_payload_matches_the_recording(slack, client, last_payload) -> None:
     expected = load_recorded_payload("slash-commands-slack", "viewSubmission")
     view = {
@@ -196,6 +207,7 @@ async def test_view_submission_payload_matches_the_recording(slack, client, last
     assert actual["view"]["blocks"] == expected["view"]["blocks"]
 
 
+@pytest.mark.public_samples
 @pytest.mark.parametrize(
     ("file", "name", "kind"),
     [
@@ -212,6 +224,7 @@ async def test_event_payloads_match_the_recordings(slack, last_payload, file, na
     assert missing_fields(await last_payload(kind), load_recorded_payload(file, name)) == set()
 
 
+@pytest.mark.public_samples
 @pytest.mark.parametrize(
     "case",
     [

@@ -1,6 +1,5 @@
 """The simulator and the bot validate blocks independently, and must agree on what Slack accepts."""
 
-import json
 from typing import Any
 
 import pytest
@@ -9,13 +8,12 @@ from hypothesis import strategies as st
 
 from netdiag_demo.slack.validation import Problem, check_message, check_message_blocks, check_view
 from tests.support.block_payloads import (
-    CONTRACT_DIR,
     INVALID_PAYLOADS,
     JSON,
-    RESPONSE_ONLY_FIELDS,
     VALID_PAYLOADS,
     actions,
     button,
+    load_public_payloads,
     rich,
     section,
 )
@@ -61,15 +59,8 @@ def test_malformed_json_is_reported_without_an_exception(blocks: list[Any]) -> N
     assert all(problem.message for problem in check(blocks))
 
 
-@pytest.mark.skipif(not CONTRACT_DIR.exists(), reason="the Slack contract data is not beside this checkout")
+@pytest.mark.public_samples
 @pytest.mark.parametrize("directory", ["views", "blocks"])
 def test_recorded_payloads_are_accepted(directory: str) -> None:
-    samples = [path for path in sorted((CONTRACT_DIR / directory).glob("*.json")) if "changed" not in path.name]
-    assert samples
-    for path in samples:
-        document = json.loads(path.read_text())
-        if document.get("type") in ("modal", "home"):
-            document = {key: part for key, part in document.items() if key not in RESPONSE_ONLY_FIELDS}
-        elif "blocks" not in document:
-            document = [document]
-        assert check(document) == [], path.name
+    for name, payload in load_public_payloads(directory).items():
+        assert check(payload) == [], name
