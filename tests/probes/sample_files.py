@@ -1,32 +1,11 @@
 """Reads the recorded output of real hosts."""
 
-import subprocess
-from pathlib import Path
-
-import pytest
-
 from bot.probes.ipvs import tables as _ipvs
-
-HERE = Path(__file__).resolve().parent
-
-
-def _find_samples() -> Path:
-    """Return the directory of the captures: beside the project, or beside the main checkout of a worktree."""
-    argv = ["git", "-C", str(HERE), "rev-parse", "--path-format=absolute", "--git-common-dir"]
-    git_directory = subprocess.run(argv, capture_output=True, text=True, check=False).stdout.strip()
-    parents = [HERE.parents[2], *([Path(git_directory).parents[1]] if git_directory else [])]
-    candidates = [parent / "shared" / "samples" for parent in parents]
-    return next((path for path in candidates if path.is_dir()), candidates[0])
-
-
-SAMPLES = _find_samples()
+from tests.public_samples import find_public_sample
 
 
 def read_sample(name: str) -> list[str]:
-    path = SAMPLES / name
-    if not path.exists():
-        pytest.skip(f"no {name} among the captures")
-    return path.read_text(errors="replace").splitlines()
+    return find_public_sample(f"samples/{name}").read_text(errors="replace").splitlines()
 
 
 def parse_ipvs_table(rows: list[str]) -> dict[str, list[_ipvs.RealServerRow]]:

@@ -1,6 +1,6 @@
-# Expected result of every capture in ../shared/samples, by kind: what its reader in test_samples_every.py returns, or
-# `refused` with a part of the error message. Kinds that no parser reads have `unread` with the reason. The values were
-# written by hand or checked with awk.
+# Expected result of every capture, by kind: what its reader in test_all_samples.py returns, or `refused` with a part of
+# the error message. `own` captures are in captures/KIND, and `files` in $PUBLIC_SAMPLES/samples/KIND. Kinds that no
+# parser reads have `unread` with the reason. The values are model-labelled or checked with awk.
 
 # used; TCP inuse, orphan, tw, alloc, mem; UDP inuse, mem. Two are empty files
 sockstat:
@@ -29,9 +29,10 @@ sockstat6:
     hotsos-kubernetes.sockstat6: [60, 0]
     hotsos-storage-ceph-mon.sockstat6: [1, 0]
     hotsos-vault.sockstat6: [5, 0]
-    lab-leak_cw.sockstat6: [0, 0]
     node_exporter-proc_net_sockstat6: [17, 9]
     procfs-proc_net_sockstat6: [17, 9]
+  own:
+    lab-leak_cw.sockstat6: [0, 0]
 
 # number of columns of TcpExt; ListenOverflows, ListenDrops, TCPTimeouts, TW. One file has more values than columns
 proc_net_netstat:
@@ -57,10 +58,11 @@ proc_net_snmp:
     hotsos-scn-udp.proc_net_snmp: [15, 18023, 7525, 6113424, 153]
     hotsos-storage-ceph-mon.snmp: [15, 518, 8173, 2002767, 53]
     insights-snmp.TCP_STATS_DOC: [15, 444, 0, 17050, 5]
-    lab-aq.proc_net_snmp: [15, 14, 4, 22, 40]
     node_exporter-proc_net_snmp: [15, 3556, 230, 54915039, 227]
     pcp-proc_net_snmp: [15, 5, 6, 11, 12]
     pcp-procnet-snmp-5.14.7: [15, 5, 6, 11, 12]
+  own:
+    lab-aq.proc_net_snmp: [15, 14, 4, 22, 40]
 
 # CPU, processed, dropped, squeezed, of kernels with 9, 10, 11, 13 and 15 columns
 softnet_stat:
@@ -108,9 +110,10 @@ tc_qdisc:
     hotsos-openstack.tc_-s_qdisc_show: {'ens3 0:': [fq_codel, 31001186, 0], 'ens4 0:': [fq_codel, 32, 0], 'ens5 0:': [fq_codel, 32, 0], 'ens6 0:': [fq_codel, 32, 0], 'ens7 0:': [fq_codel, 303, 0], 'ens8 0:': [fq_codel, 32, 0], 'ens9 0:': [fq_codel, 32, 0], 'tap0e778df8-ca 0:': [fq_codel, 108, 0]}
     hotsos-storage-ceph-mon.tc_-s_qdisc_show: {}
     hotsos-vault.tc_-s_qdisc_show: {}
+    sqm-37.htb_fq_codel: {'eth0.2 110:': [fq_codel, 27281, 0]}
+  own:
     lab-stuck.tc_-s_-j_qdisc.json: {refused: expected a qdisc}
     lab-stuck.tc_-s_qdisc: {refused: expected a qdisc}
-    sqm-37.htb_fq_codel: {'eth0.2 110:': [fq_codel, 27281, 0]}
 
 # local address, Recv-Q, Send-Q. Output with other columns than those of ss -ltn is refused
 ss:
@@ -121,13 +124,6 @@ ss:
     insights-netstat.Ss_TULPN: {refused: 'expected address:port'}
     jc-generic-ss-wide.out: {refused: 'expected address:port'}
     jc-ubuntu-18.04-ss-sudo-a.out: {refused: 'expected address:port'}
-    lab-aq.ss_-Htlnp: [['127.0.0.1:8080', 4, 3], ['[::1]:8081', 0, 8]]
-    lab-aq.ss_-lntpe: [['127.0.0.1:8080', 4, 3], ['[::1]:8081', 0, 8]]
-    lab-aq.ss_-tanopi: {refused: 'expected address:port'}
-    lab-names.ss_-Hlntpe: [['0.0.0.0:8443', 0, 511], ['*:8444', 0, 511], ['[::1]:8445', 0, 1]]
-    lab-names.ss_-lntp: [['0.0.0.0:8443', 0, 511], ['*:8444', 0, 511], ['[::1]:8445', 0, 1]]
-    lab-names.ss_-lntp_cols60: [['0.0.0.0:8443', 0, 511], ['*:8444', 0, 511], ['[::1]:8445', 0, 1]]
-    lab-names.ss_-lntp_unprivileged: [['0.0.0.0:8443', 0, 511], ['*:8444', 0, 511], ['[::1]:8445', 0, 1]]
     lab.ss_-s_empty: {refused: expected a listening socket}
     mackerel-cent6.ss: {refused: 'expected address:port'}
     mackerel-cent7.ss: {refused: 'expected address:port'}
@@ -135,6 +131,14 @@ ss:
     seed2-acceptq-511.ss_-lnt: [['*:80', 512, 511]]
     seed2-acceptq.ss_-lnt: [['*:80', 129, 128]]
     telegraf-socketstat_tcp_traffic.txt: {refused: 'expected address:port'}
+  own:
+    lab-aq.ss_-Htlnp: [['127.0.0.1:8080', 4, 3], ['[::1]:8081', 0, 8]]
+    lab-aq.ss_-lntpe: [['127.0.0.1:8080', 4, 3], ['[::1]:8081', 0, 8]]
+    lab-aq.ss_-tanopi: {refused: 'expected address:port'}
+    lab-names.ss_-Hlntpe: [['0.0.0.0:8443', 0, 511], ['*:8444', 0, 511], ['[::1]:8445', 0, 1]]
+    lab-names.ss_-lntp: [['0.0.0.0:8443', 0, 511], ['*:8444', 0, 511], ['[::1]:8445', 0, 1]]
+    lab-names.ss_-lntp_cols60: [['0.0.0.0:8443', 0, 511], ['*:8444', 0, 511], ['[::1]:8445', 0, 1]]
+    lab-names.ss_-lntp_unprivileged: [['0.0.0.0:8443', 0, 511], ['*:8444', 0, 511], ['[::1]:8445', 0, 1]]
 
 # LACP; ports; ports that are down
 bonding:
@@ -247,13 +251,14 @@ ipvsadm:
     k8s-70493.ansible_multi_node: {'10.109.131.66:6379/tcp': ['172.31.3.224:6379 Masq 1', '172.31.3.224:6379 Masq 1']}
     k8s-99162-graceful.ipvsadm_-Ln_-t: {'192.168.1.2:32502/tcp': ['11.0.1.8:80 Masq 0', '11.0.2.7:80 Masq 1', '11.0.2.9:80 Masq 1', '11.0.2.10:80 Masq 0', '11.0.2.11:80 Masq 1', '11.0.3.7:80 Masq 0', '11.0.3.8:80 Masq 1']}
     kube-router-docs.ipvsadm_-L_-n: {'10.3.0.10:53/tcp': ['10.2.0.2:53 Masq 1'], '10.3.0.10:53/udp': ['10.2.0.2:53 Masq 1'], '10.3.0.155:2379/tcp': ['10.10.3.3:2379 Masq 1'], '10.3.0.15:2379/tcp': ['10.10.3.3:2379 Masq 1'], '10.3.0.1:443/tcp': ['10.10.3.2:443 Masq 1']}
-    lab.ipvsadm_no_module: {refused: expected IPVS timeouts}
     loxilb.ipvsadm_-l_--stats: {refused: expected a real server}
     lvs-dr-1M.ipvsadm_-ln_--stats: {refused: expected a real server}
     mysql-lvs.ipvsadm_-L_-n_--stats_-t: {refused: expected a real server}
     noservers.ipvsadm_-Ln_--rate_empty: {}
     seed4-stale-rs.ipvsadm_grep: {refused: expected a numeric address and port}
     seed4.ipvsadm_timeout_after_set: {timeouts: ['900', '30', '300']}
+  own:
+    lab.ipvsadm_no_module: {refused: expected IPVS timeouts}
 
 # number of connections; number in ESTABLISHED
 proc_net_ip_vs_conn:
@@ -286,9 +291,10 @@ dmesg:
     hotsos-openstack.dmesg.netlines: [[promiscuous, tap0e778df8-ca, 8]]
     insights-dmesg.MSGINFO: []
     insights-dmesg.TS_MSGINFO: []
+    router7-31.neigh_overflow: [[neighbour-overflow, arp_cache, 2]]
+  own:
     # The second reason applies where the tests run in a network namespace, as a container does.
     lab.dmesg_unpriv: {refused: expected dmesg or journal and its first line|no kernel log of its own}
-    router7-31.neigh_overflow: [[neighbour-overflow, arp_cache, 2]]
 
 # the same; lines of other programs are ignored
 syslog:

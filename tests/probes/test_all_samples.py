@@ -34,13 +34,14 @@ from bot.probes import (
 from bot.probes._shared.cgroup import Membership, parse_cgroup, parse_mountinfo
 from bot.probes.ipvs import tables as _ipvs
 from bot.probes.keepalived_log.events import parse_events
-from tests.probes.sample_files import SAMPLES, parse_ipvs_table
+from tests.probes.sample_files import parse_ipvs_table, read_sample
+from tests.public_samples import find_public_sample
 
 SAMPLES_BY_KIND: dict[str, dict[str, Any]] = yaml.load(
     (Path(__file__).parent / "samples.yaml").read_text(), yaml.CSafeLoader
 )
 PARSED_KINDS = {kind: entry for kind, entry in SAMPLES_BY_KIND.items() if "files" in entry}
-pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
+OWN_CAPTURES = Path(__file__).parent / "captures"
 NOW = 1795273350.0
 
 
@@ -262,26 +263,37 @@ READERS: dict[str, Callable[[Sequence[str]], Any]] = {
 }
 
 
+@pytest.mark.public_samples
 def test_every_sample_kind_has_a_reader_or_a_reason() -> None:
-    sample_kinds = {path.name for path in SAMPLES.iterdir() if path.is_dir()}
+    sample_kinds = {path.name for path in find_public_sample("samples").iterdir() if path.is_dir()}
     assert sample_kinds <= set(SAMPLES_BY_KIND)
     assert set(PARSED_KINDS) == set(READERS)
     assert all(entry.get("unread") for kind, entry in SAMPLES_BY_KIND.items() if kind not in PARSED_KINDS)
 
 
+@pytest.mark.public_samples
 @pytest.mark.parametrize("kind", PARSED_KINDS)
 def test_every_capture_of_a_kind_is_in_the_table(kind: str) -> None:
-    assert {path.name for path in (SAMPLES / kind).iterdir()} == set(PARSED_KINDS[kind]["files"])
+    names = {path.name for path in find_public_sample(f"samples/{kind}").iterdir()}
+    assert names - set(PARSED_KINDS[kind].get("own", ())) == set(PARSED_KINDS[kind]["files"])
 
 
-@pytest.mark.parametrize(
-    ("kind", "name"),
-    [(kind, name) for kind, entry in PARSED_KINDS.items() for name in entry["files"]],
-    ids=lambda word: word,
-)
-def test_a_capture_is_read_right_or_refused_with_a_reason(kind: str, name: str) -> None:
-    lines = (SAMPLES / kind / name).read_text(errors="replace").splitlines()
-    expected = PARSED_KINDS[kind]["files"][name]
+def list_captures(section: str) -> list[tuple[str, str]]:
+    return [(kind, name) for kind, entry in PARSED_KINDS.items() for name in entry.get(section, ())]
+
+
+@pytest.mark.parametrize(("kind", "name"), list_captures("own"))
+def test_our_own_capture_is_read_right_or_refused_with_a_reason(kind: str, name: str) -> None:
+    check_capture(kind, (OWN_CAPTURES / kind / name).read_text().splitlines(), PARSED_KINDS[kind]["own"][name])
+
+
+@pytest.mark.public_samples
+@pytest.mark.parametrize(("kind", "name"), list_captures("files"))
+def test_a_public_capture_is_read_right_or_refused_with_a_reason(kind: str, name: str) -> None:
+    check_capture(kind, read_sample(f"{kind}/{name}"), PARSED_KINDS[kind]["files"][name])
+
+
+def check_capture(kind: str, lines: Sequence[str], expected: Any) -> None:
     if isinstance(expected, dict) and "refused" in expected:
         with pytest.raises(ParseError, match=expected["refused"]):
             READERS[kind](lines)

@@ -18,7 +18,7 @@ from tests.probes.keepalived_logs import (
     STARVED_MASTER,
     make_log_lines,
 )
-from tests.probes.sample_files import SAMPLES
+from tests.probes.sample_files import read_sample
 
 
 @pytest.mark.parametrize(("text", "expected"), SCENARIOS.values(), ids=SCENARIOS.keys())
@@ -109,11 +109,11 @@ CAPTURES = {
 }  # fmt: skip
 
 
-@pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
+@pytest.mark.public_samples
 @pytest.mark.parametrize(("name", "expected"), CAPTURES.items(), ids=CAPTURES.keys())
 def test_third_party_log_samples_are_parsed(name: str, expected: list[tuple[str, str]]) -> None:
-    text = (SAMPLES / "keepalived_log" / name).read_text()
-    assert [(event.name, event.kind) for event in parse_events(text.splitlines(), NOW, 0.0)] == expected
+    lines = read_sample(f"keepalived_log/{name}")
+    assert [(event.name, event.kind) for event in parse_events(lines, NOW, 0.0)] == expected
 
 
 def make_router(name: str = "VI_1", pid: int = 25, netns: str = "1") -> VrrpInstance:

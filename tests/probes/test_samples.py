@@ -1,4 +1,4 @@
-"""The parsers read captures of many systems. The tests are skipped when the captures are not available."""
+"""The parsers read captures of many systems."""
 
 import pytest
 
@@ -7,9 +7,9 @@ from bot.core.visit.probe import ParseError
 from bot.probes import kernel_tables, listen_queues, resolver, routes, sockstat, tcp_ext
 from bot.probes._shared.cgroup import parse_cgroup
 from bot.probes.socket_fds import parse_open_file_limit
-from tests.probes.sample_files import SAMPLES, read_sample
+from tests.probes.sample_files import read_sample
 
-pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
+pytestmark = pytest.mark.public_samples
 
 
 SOCKSTAT = {

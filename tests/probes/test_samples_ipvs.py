@@ -1,4 +1,4 @@
-"""IPVS tables, connections and totals of many directors are read. Skipped when the captures are not available."""
+"""IPVS tables, connections and totals of many directors are read."""
 
 from collections.abc import Callable
 from typing import Any
@@ -8,9 +8,9 @@ import pytest
 from bot.core.visit.probe import ParseError
 from bot.probes import rp_filter
 from bot.probes.ipvs import tables as _ipvs
-from tests.probes.sample_files import SAMPLES, parse_ipvs_table, read_sample
+from tests.probes.sample_files import parse_ipvs_table, read_sample
 
-pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
+pytestmark = pytest.mark.public_samples
 
 
 TABLES: dict[str, dict[str, list[tuple[Any, ...]]]] = {

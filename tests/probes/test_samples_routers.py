@@ -9,9 +9,9 @@ from bot.core.visit.probe import ParseError
 from bot.probes.bonding import parse_bond
 from bot.probes.clock import parse_ntp, parse_timesyncd
 from bot.probes.udp_sockets import parse_address, split_row
-from tests.probes.sample_files import SAMPLES, read_sample
+from tests.probes.sample_files import read_sample
 
-pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
+pytestmark = pytest.mark.public_samples
 
 BONDS = {
     "facter-bond_interface_data": (True, ["eth2", "eth3"], [], ["eth3"], True),
