@@ -12,24 +12,56 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 
+env:
+  LANG: C.UTF-8
+
 jobs:
-  test:
+  lint:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 20
+    container: python:3.11-bookworm
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: make lint
+
+  quick:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        python: ["3.11", "3.14"]
+    container:
+      image: python:${{ matrix.python }}-bookworm
+      options: --init
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # Without an environment, .ci/setup would prefer Debian's Python to that of the image.
+      - run: python${{ matrix.python }} -m venv .venv
+      - run: .ci/setup test
+      - run: make quick-tests ARGS=--strict-skips
+
+  system:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     container:
       # .ci/setup installs Debian's packages.
       image: debian:12
       # The tests create namespaces and cgroups, and leave orphans to reap.
       # User-Mode Linux keeps a guest's memory in /dev/shm, and must be able to execute it.
       options: --privileged --init --tmpfs /dev/shm:rw,exec,size=4g
-    env:
-      LANG: C.UTF-8
     steps:
       - name: Install git and make
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make
       - uses: actions/checkout@v5
         with:
+          # The compatibility tests install the gates of earlier releases from their commits.
+          fetch-depth: 0
           persist-credentials: false
       - name: Let root use the checkout, which belongs to the runner's user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: make test-system ARGS=--strict-skips
