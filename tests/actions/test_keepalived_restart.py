@@ -8,6 +8,7 @@ from bot.actions._service import ServiceParams
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.change.config_test import TEST_CONFIG_COMMAND
+from bot.core.visit.probe import Unknown
 from bot.probes.ipvs.facts import AbsentServer, Service
 from bot.probes.logins import Login, LoginsFacts
 from bot.probes.unit_details import UnitDetails, UnitDetailsFacts
@@ -27,7 +28,16 @@ VIP = "10.9.0.1"
 
 
 def plan(
-    action: str, *, healthy=True, address="10.9.0.5", unseen="", login="10.9.0.5", blocks=(), **details: str
+    action: str,
+    *,
+    healthy=True,
+    address="10.9.0.5",
+    unseen="",
+    login="10.9.0.5",
+    blocks=(),
+    owner=UNIT,
+    unread="",
+    **details: str,
 ) -> Plan | Refused:
     unit_details = make_blank_facts(UnitDetails, **{"name": UNIT, "software": "keepalived", **details})
     absent = AbsentServer(address="10.0.2.2:80", configured_at="lvs.conf:3", accepts=True, healthy=healthy)
@@ -37,7 +47,7 @@ def plan(
     facts = {
         "logins": LoginsFacts(logins=[Login(peer="10.9.0.77", source=login, device="eth0")]),
         "units": units.model_copy(update={"units": {UNIT: Unit(name=UNIT, active=True, main_pid=24, invocation="5c")}}),
-        "ipvs": make_ipvs_facts("keepalived", keepalived_unit=UNIT).model_copy(update={"services": [service]}),
+        "ipvs": make_ipvs_facts("keepalived", keepalived_unit=owner).model_copy(update={"services": [service]}),
         "keepalived": KEEPALIVED.model_copy(
             update={"instances": instances, "unseen": [unseen] if unseen else [], "routing_blocks": list(blocks)}
         ),
@@ -45,6 +55,8 @@ def plan(
     }
     snapshot = make_snapshot({})
     outcomes = {**snapshot.outcomes, **{name: (value,) for name, value in facts.items()}}
+    if unread:
+        outcomes[unread] = Unknown("timed out")
     return CATALOG[action].plan(ServiceParams(unit=UNIT), replace(snapshot, outcomes=outcomes))
 
 
@@ -85,3 +97,10 @@ def test_an_untested_configuration_is_refused(details: dict[str, str]) -> None:
 
 def test_routes_that_a_session_may_depend_on_are_protected() -> None:
     assert "removes its virtual_routes" in plan("service.restart", blocks=["virtual_routes"]).reason
+
+
+@pytest.mark.parametrize(
+    "case", [{"owner": "other.service"}, *({"unread": name} for name in ("ipvs", "keepalived", "logins"))], ids=str
+)
+def test_missing_evidence_is_refused(case: dict[str, str]) -> None:
+    assert isinstance(plan("service.restart", **case), Refused)
