@@ -98,6 +98,7 @@ ERROR_CASES = [
     ("freeze:\n  - {weekly: mon 01:00 - mon 02:00, zone: Mars/Phobos, why: x}", '2: unknown time zone "Mars/Phobos"'),
     ("freeze:\n  - {weekly: mon 01:00 - mon 02:00, zone: ../../etc/passwd, why: x}", "2: "),
     ("halt: {people: 0}", "1: "),
+    ("other_sysctls: ['*']", 'must start with "net."'),
 ]
 
 
@@ -211,3 +212,15 @@ def test_assistants_have_the_hosts_and_tokens_that_the_policy_gives_them() -> No
 def test_token_with_an_unknown_user_or_in_plain_text_is_rejected(person: str, sha256: str, reason: str) -> None:
     with pytest.raises(ConfigError, match=rf"policy\.yaml:5: .*{reason}"):
         read_policy(TOKENS.format(person=person, sha256=sha256).encode(), "policy.yaml", "1")
+
+
+@pytest.mark.parametrize(
+    ("text", "field", "value"),
+    [
+        ("self_approval: low", "self_approval", Risk.LOW),
+        ("requesters: anyone", "allow_unknown_requesters", True),
+        ("halt: {people: 2}", "resume_quorum", 2),
+    ],
+)
+def test_a_setting_reaches_the_policy(text: str, field: str, value: object) -> None:
+    assert getattr(parse_policy(VALID_YAML + text), field) == value

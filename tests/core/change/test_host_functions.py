@@ -2,6 +2,7 @@
 
 import pytest
 
+from bot.core.change import host_functions
 from bot.core.change.host_functions import compose_functions
 from bot.core.change.host_session import SESSION
 from tests.support.shell_code import define_tool, run_shell
@@ -133,3 +134,17 @@ def test_a_built_in_check_gets_its_arguments_and_can_fail(command, script, argum
 def test_the_settings_of_logind_decide_whether_a_rollback_survives_the_logout(user, settings, is_killed) -> None:
     tools = define_tool("id", user) + define_tool("timeout", *settings)
     assert run_shell(f"{SESSION}{tools}killed_at_logout").returncode == (0 if is_killed else 1)
+
+
+@pytest.mark.parametrize(
+    ("command", "script"),
+    [
+        ("netdiag-ipvs", "CHECK_IPVS"),
+        ("netdiag-ipvs-unused", "CHECK_IPVS"),
+        ("netdiag-traffic", "WATCH_TRAFFIC"),
+        ("netdiag-test-config", "TEST_CONFIG"),
+        ("netdiag-script", "RUN_SCRIPT"),
+    ],
+)
+def test_a_program_includes_the_script_of_each_built_in_command(command, script) -> None:
+    assert run_shell(f'{compose_functions([command])}printf %s "${script}"').stdout == getattr(host_functions, script)

@@ -1,4 +1,4 @@
-"""Only votes that can be verified count toward the quorum, both at the claim and just before a change is sent."""
+"""Only the verified votes of different approvers count toward a quorum."""
 
 from dataclasses import replace
 from itertools import product
@@ -7,10 +7,23 @@ import pytest
 
 from bot.core.change import approval
 from bot.core.change.approval import ChangeState, Transitioned
+from bot.core.change.kill_switch import clear_kill_switch, set_kill_switch
+from bot.core.change.policy import ApproverGroup, find_eligible_voter
 from bot.core.report.report import Risk
 from bot.core.timestamps import format_timestamp
-from tests.core.change.approval_records import DEADLINE, make_approved, make_claimed
-from tests.fakes.approval import ALICE, BOB, build_change, make_conditions, make_pending_record, make_slack_account
+from tests.core.change.approval_records import DEADLINE, expect_declined, expect_transition, make_approved, make_claimed
+from tests.fakes.approval import (
+    ALICE,
+    BOB,
+    CAROL,
+    DAVE,
+    POLICY,
+    build_change,
+    make_conditions,
+    make_pending_record,
+    make_slack_account,
+)
+from tests.fakes.clock import START
 
 LOOKUPS = {
     "active": {},
@@ -39,3 +52,40 @@ def test_a_change_that_needs_two_votes_continues_only_if_both_voters_are_active(
         assert result.state is ChangeState.PENDING
     else:
         assert result.state is (record.state if "failed" in lookups else next_state)
+
+
+def test_nobody_votes_twice_on_a_change_that_needs_three_votes() -> None:
+    record = make_pending_record().model_copy(update={"people": 3})
+    for voter in VOTERS:
+        record = expect_transition(approval.approve_change(record, voter, make_conditions()))
+    for voter in VOTERS:
+        assert "already approved" in expect_declined(approval.approve_change(record, voter, make_conditions()))
+    assert len(make_approved(record, make_slack_account(CAROL)).votes) == 3
+
+
+def test_membership_of_one_listed_group_is_enough() -> None:
+    policy = replace(POLICY, groups={**POLICY.groups, "leads": ApproverGroup(("dave",))})
+    assert find_eligible_voter(policy, ("net-oncall", "leads"), make_slack_account(DAVE)) == "dave"
+
+
+@pytest.mark.parametrize(
+    ("events", "is_set"),
+    [
+        ("alice bob", False),
+        ("alice", True),
+        ("alice alice", True),
+        ("alice dave", True),
+        ("alice halt bob", True),
+        ("alice bob alice", False),
+    ],
+)
+def test_the_kill_switch_is_cleared_only_by_two_approvers_after_the_last_halt(events, is_set) -> None:
+    policy = replace(POLICY, resume_quorum=2)
+    switch = None
+    for event in ("halt", *events.split()):
+        if event == "halt":
+            switch = set_kill_switch(switch, make_slack_account(CAROL), "incident", policy, START).switch
+        else:
+            account = make_slack_account({"alice": ALICE, "bob": BOB, "dave": DAVE}[event])
+            switch = clear_kill_switch(switch, account, policy, START).switch
+    assert (switch is not None) == is_set

@@ -1,5 +1,6 @@
 """A proposed fix runs only while its cause remains, and a later run that shows the recovery closes it."""
 
+from dataclasses import replace
 from datetime import timedelta
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
@@ -8,19 +9,24 @@ import pytest
 
 from bot.core.change.approval import ChangeState
 from bot.core.change.change_request import DirectChangeRequest
+from bot.core.diagnosis.fix_need import judge_need
+from bot.core.errors import RequestError
 from bot.core.path.answer import PathStatus
 from bot.core.path.question import parse_question
+from bot.core.report.report import IncompleteChecks, Offer, Period, UndecidedFinding
 from bot.core.report.request import RunRequest
 from bot.core.status.change import Phase, find_phase
 from bot.core.timestamps import format_timestamp
-from bot.engine.change.need import check_need
+from bot.engine.change.need import check_need, describe_fix, judge_need_by_path
 from bot.engine.change.recovery import close_after_diagnosis, close_after_path
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.diagnosis.run import PlannedRun
 from bot.engine.ports import value_kinds
-from tests.engine.change.service_host import RestartHarness
-from tests.fakes.approval import ALICE, BOB, make_slack_account
+from tests.engine.change.seeded import seed
+from tests.engine.change.service_host import SHOP, RestartHarness
+from tests.fakes.approval import ALICE, BOB, build_change, make_slack_account
 from tests.fakes.changes import CONNECTION_FAILURE, NODE, PLAYBOOK, REQUESTER, ChangeHarness, load_values_playbook
+from tests.fakes.clock import START
 
 INTERMITTENT = f"{PLAYBOOK}    intermittent: true\n"
 CONDITIONAL = PLAYBOOK.replace(
@@ -189,3 +195,142 @@ async def test_a_path_that_works_closes_only_its_own_fix(tmp_path, source, phase
     record = await propose_for_path(harness)
     await close_after_path(harness.bot(), parse_question(source, "node-3:80"), build_path_report(harness, "ok"))
     assert await read_phase(harness, record.change.id) is phase
+
+
+@pytest.mark.parametrize(("status", "attempts"), [("ok", 0), ("broken", 2), ("unknown", 2)])
+async def test_a_path_that_was_not_seen_to_work_closes_nothing(tmp_path, status, attempts):
+    harness = create_harness(tmp_path)
+    record = await propose_for_path(harness)
+    fix_manually(harness)
+    question = replace(parse_question("web-1", "node-3:80"), attempts=attempts)
+    await close_after_path(harness.bot(), question, build_path_report(harness, status))
+    assert await read_phase(harness, record.change.id) is Phase.PENDING
+
+
+async def test_a_healthy_host_says_nothing_about_the_fix_of_a_path(tmp_path):
+    harness = create_harness(tmp_path)
+    record = await propose_for_path(harness)
+    recover(harness)
+    await diagnose_again(harness)
+    assert await read_phase(harness, record.change.id) is Phase.PENDING
+    assert (await check_need(harness.bot(), NODE, record)).cause.name == "UNKNOWN"
+
+
+def build_fix(harness, **fields):
+    origin = {"playbook": "values", "finding": "value-wrong", "fingerprint": harness.finding.fingerprint}
+    return describe_fix(
+        harness.bot(),
+        build_change(now=harness.clock.now(), **{"action": "value.set", "with": {"value": "new"}} | origin | fields),
+    )
+
+
+def offer(action="value.set", **params):
+    return {"offers": [Offer(action=action, params=params)]}
+
+
+def leave_incomplete(check="value-wrong", *, keep_open=True):
+    return {"incomplete": [IncompleteChecks(checks=(check,), reason="too many", keep_open=keep_open)]}
+
+
+NO_OFFER = {"offers": ()}
+UNRELATED = {"fingerprint": "other", "offers": ()}
+PAST = {"period": Period(start=START, end=START + timedelta(minutes=5))}
+REPORTS = {
+    "another finding has the same fix": ({}, [UNRELATED, {"fingerprint": "second"}], {}, "PRESENT"),
+    "an unrelated finding": ({}, [UNRELATED], {}, "GONE"),
+    "only a past event": ({}, [PAST], {}, "GONE"),
+    "another size": ({}, [offer(value="new", size=2)], {}, "PRESENT"),
+    "another target": ({}, [offer(value="new", mark="b")], {}, "CHANGED"),
+    "another action": ({}, [offer("value.serve")], {}, "CHANGED"),
+    "a second step": ({"step": 2}, [NO_OFFER], {}, "PRESENT"),
+    "a second step after the recovery": ({"step": 2}, [], {}, "GONE"),
+    "a fix from a trace": ({"action": "route.add"}, [NO_OFFER], {}, "PRESENT"),
+    "a fix from a trace, without its finding": ({"action": "route.add"}, [], {}, "DORMANT"),
+    "an incomplete check": ({}, [], leave_incomplete(), "UNKNOWN"),
+    "an incomplete check without the offer": ({}, [NO_OFFER], leave_incomplete(), "UNKNOWN"),
+    "a harmless gap": ({}, [], leave_incomplete(keep_open=False), "GONE"),
+    "another incomplete check": ({}, [], leave_incomplete("other"), "GONE"),
+    "another unknown check": (
+        {},
+        [],
+        {"undecided": [UndecidedFinding(id="other", playbook="values", reason="no")]},
+        "GONE",
+    ),
+    "marked as expected": (
+        {"fingerprint": "b"},
+        [],
+        {"expected": [SimpleNamespace(fingerprint=key) for key in "ab"]},
+        "UNKNOWN",
+    ),
+}
+"""How the change, each finding and the report differ from those of the proposal."""
+
+
+def build_report(harness, findings, **fields):
+    report = diagnose_host(NODE, harness.snapshot(), [harness.playbook], {})
+    return report.model_copy(
+        update={"findings": [harness.finding.model_copy(update=edit) for edit in findings], **fields}
+    )
+
+
+@pytest.mark.parametrize("case", REPORTS)
+def test_a_cause_is_present_or_gone_only_on_evidence(tmp_path, case):
+    change, findings, report, cause = REPORTS[case]
+    harness = create_harness(tmp_path)
+    fix = replace(build_fix(harness, **change), value_params=["size"])
+    assert judge_need(fix, build_report(harness, findings, **report)).cause.name == cause
+
+
+@pytest.mark.parametrize(("expected", "cause"), [("true", "CHANGED"), ("false", "PRESENT")])
+def test_an_optional_next_step_needs_only_its_finding(tmp_path, expected, cause):
+    harness = create_harness(tmp_path, PLAYBOOK.replace("expected: true", f"expected: {expected}"))
+    assert judge_need(build_fix(harness, action="value.serve"), build_report(harness, [NO_OFFER])).cause.name == cause
+
+
+@pytest.mark.parametrize(
+    ("run", "findings", "state"),
+    [("r2", [], ChangeState.STALE), ("r1", [], ChangeState.APPROVED), ("r2", [UNRELATED, PAST], ChangeState.APPROVED)],
+)
+async def test_neither_its_own_run_nor_one_with_a_recent_event_closes_a_fix(tmp_path, run, findings, state):
+    harness = create_harness(tmp_path)
+    change = seed(harness.bot(), build_fix(harness, plan=harness.host.plan()).change, run="r1").change
+    plan = PlannedRun(run, RunRequest(REQUESTER, NODE.name, (), {}), (NODE,), (harness.playbook,), harness.clock.now())
+    await close_after_diagnosis(harness.bot(), plan, [build_report(harness, findings)])
+    assert (await harness.record(change.id)).state is state
+
+
+@pytest.mark.parametrize(
+    ("host", "finding", "is_diagnosed", "cause"),
+    [
+        ("node-3", {}, True, "PRESENT"),
+        ("node-4", {}, True, "CHANGED"),
+        ("node-3", NO_OFFER, True, "CHANGED"),
+        ("node-3", NO_OFFER, False, "PRESENT"),
+        ("node-3", UNRELATED, False, "CHANGED"),
+    ],
+)
+def test_a_broken_path_justifies_a_restart_only_with_a_finding_on_that_host(
+    tmp_path, host, finding, is_diagnosed, cause
+):
+    harness = create_harness(tmp_path)
+    report = build_path_report(harness, "broken", build_report(harness, [UNRELATED, finding]).findings)
+    report.is_diagnosed = is_diagnosed
+    fix = build_fix(harness, host=host, plan=harness.host.plan(workloads=(SHOP,)))
+    assert judge_need_by_path(fix, report).cause.name == cause
+
+
+@pytest.mark.parametrize(
+    ("error", "cause"), [(TimeoutError(), "UNKNOWN"), (RequestError("unknown parameter"), "CHANGED")]
+)
+async def test_a_diagnosis_that_fails_does_not_justify_the_fix(tmp_path, error, cause):
+    harness = create_harness(tmp_path)
+    harness.visit = AsyncMock(side_effect=error)
+    assert (await check_need(harness.bot(), NODE, seed(harness.bot(), build_fix(harness).change))).cause.name == cause
+
+
+@pytest.mark.parametrize(
+    "fields", [{"finding": ""}, {"reason": "INC-1"}, {"reverts": "c1"}, {"follows": "c1"}], ids=str
+)
+def test_only_a_change_that_rests_on_its_finding_is_diagnosed_again(fields):
+    assert build_change().is_proposed_fix
+    assert not build_change(**fields).is_proposed_fix

@@ -6,26 +6,32 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from bot.core.change.action import Refused
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
+from bot.core.change.approval.restore import may_start_more
 from bot.core.change.change import LaterStep, OtherHost
 from bot.core.change.change_request import NotProposed
-from bot.core.change.policy import PolicyRule, RuleApproval
+from bot.core.change.policy import ApproverGroup, PolicyRule, RuleApproval
+from bot.core.change.wording import list_hosts
 from bot.core.errors import RequestError
+from bot.core.hosts.host import Inventory
 from bot.core.report.report import Offer, Risk
 from bot.engine.change.covered import start_covered_change
-from bot.engine.change.propose import NO_FINDING, ProposalRequest
+from bot.engine.change.propose import NO_FINDING, ProposalRequest, UnneededProposal, refused_proposal
 from bot.engine.change.request import find_hosts
+from bot.engine.change.revert_rollout import propose_rollout_revert, select_changed_hosts
 from bot.engine.change.rollout import (
     _find_common_approval,
     continue_rollout,
     continue_rollouts,
+    link_drafts,
     propose_rollout,
     read_rollout,
 )
 from bot.engine.change.service import ChangeService
 from bot.engine.ports import value_kinds
 from tests.engine.change.seeded import FIXED_FIELDS, HOSTS, at, make_bot, seed
-from tests.fakes.approval import BOB, POLICY, build_change, make_plan
+from tests.fakes.approval import BOB, POLICY, build_change, make_plan, make_slack_account
 from tests.fakes.changes import REQUESTER
 
 OTHER_HOST_CHANGES = [
@@ -218,3 +224,108 @@ async def test_a_covered_change_keeps_its_own_larger_quorum() -> None:
     bot = make_bot()
     await start_covered_change(bot, seed(bot, **FIXED_FIELDS), build_change(Risk.HIGH, id="c2", created=""))
     assert (bot.store.records["c2"].state, bot.store.records["c2"].people) == (ChangeState.PENDING, 2)
+
+
+@pytest.mark.parametrize("other", [RuleApproval(2, ("net-oncall",), 1800), RuleApproval(1, ("leads",), 1800)])
+async def test_hosts_with_different_approvers_cannot_share_an_approval(other: RuleApproval) -> None:
+    bot = make_bot()
+    rules = (PolicyRule(HOSTS[2], frozenset(Risk), other), *POLICY.rules)
+    bot.policy.current = replace(POLICY, rules=rules, groups={**POLICY.groups, "leads": ApproverGroup(("alice",))})
+    with pytest.raises(NotProposed, match="but node-2 needs"):
+        await link_drafts(bot, OTHER_HOST_CHANGES[:2], [None, None])
+
+
+@pytest.mark.parametrize("difference", [{"runs": ("/opt/other",)}, {"summary": "other digest"}, {"impact": "as root"}])
+async def test_only_identical_scripts_share_an_approval(difference: dict[str, Any]) -> None:
+    plan = make_plan().model_copy(update={"runs": ("/opt/fix",)})
+    canary, same = (build_change(host=host, plan=plan) for host in HOSTS[:2])
+    assert (await link_drafts(make_bot(), [canary, same], [None, None])).others
+    with pytest.raises(NotProposed, match="differ in this script"):
+        await link_drafts(make_bot(), [canary, build_change(plan=plan.model_copy(update=difference))], [None, None])
+
+
+async def test_a_rollout_skips_an_unneeded_host_but_not_one_that_refuses(monkeypatch: pytest.MonkeyPatch) -> None:
+    bot = make_bot()
+    offer = Offer(action="sysctl.set", params={})
+    requests = [ProposalRequest(NO_FINDING, offer, None, bot.host(host), REQUESTER, "r1", "") for host in HOSTS[:2]]
+    refusal, draft = refused_proposal(requests[0], "no"), build_change(host=HOSTS[1])
+    unneeded = UnneededProposal.model_construct(**dict(refusal))
+    drafts = [refusal, draft, unneeded, unneeded, unneeded, draft]
+    monkeypatch.setattr("bot.engine.change.rollout.draft_change", AsyncMock(side_effect=drafts))
+    for reason in ("for the other hosts: node-1$", "node-1: no$"):
+        with pytest.raises(NotProposed, match=reason):
+            await propose_rollout(bot, requests)
+    change = bot.store.records[(await propose_rollout(bot, requests)).change].change
+    assert (list_hosts(change), change.skipped) == (("node-1",), ("node-0",))
+
+
+async def test_a_rollout_stops_at_a_host_that_the_policy_now_forbids() -> None:
+    bot = make_bot()
+    bot.policy.current = replace(POLICY, rules=(PolicyRule(HOSTS[1], frozenset(Risk), None), *POLICY.rules))
+    await continue_rollout(bot, seed_rollout(bot, [FIXED_FIELDS]))
+    (canary,) = bot.store.records.values()
+    assert "never allows" in canary.stopped
+
+
+@pytest.mark.parametrize(
+    ("states", "seconds", "continues"),
+    [
+        ([FIXED_FIELDS] * 2, 0, True),
+        ([FIXED_FIELDS] * 8, 0, False),
+        ([FIXED_FIELDS], 1801, False),
+        ([FAILED], 0, False),
+        ([FIXED_FIELDS | {"stopped": "frozen"}], 0, False),
+    ],
+)
+async def test_a_restore_voids_the_approval_of_a_rollout_that_could_continue(states, seconds, continues) -> None:
+    bot = make_bot()
+    canary = seed_rollout(bot, states)
+    bot.clock.tick(seconds)
+    assert may_start_more(canary, bot.store.records, bot.clock.now()) == continues
+    assert bool((await read_rollout(bot, canary)).next_indexes) == continues
+
+
+REFUSED_ROLLBACKS = {
+    "a host awaits approval": ([FIXED_FIELDS, {"state": ChangeState.PENDING}], "", "has not finished"),
+    "a host is approved": ([FIXED_FIELDS, {}], "", "has not finished"),
+    "a host is being changed": ([FIXED_FIELDS, {"state": ChangeState.INTENT}], "", "still changing hosts"),
+    "a host is being verified": ([FIXED_FIELDS, {"state": ChangeState.DONE}], "", "still changing hosts"),
+    "the next batch is due": ([FIXED_FIELDS], "", "still changing hosts"),
+    "the outcome is unknown": ([{"state": ChangeState.UNKNOWN}], "node-0", "unknown whether the change ran"),
+    "the host is unreachable": ([FIXED_FIELDS], "node-0", "node-0: connection refused"),
+    "the host was not changed": ([FIXED_FIELDS, FAILED], "node-1", "not applied on node-1$"),
+    "it is already rolled back": ([ROLLED_BACK], "", "already rolled back"),
+    "the host is not part of it": ([FIXED_FIELDS], "node-9", "not a change on node-9"),
+}
+
+
+@pytest.mark.parametrize(("states", "target", "reason"), REFUSED_ROLLBACKS.values(), ids=REFUSED_ROLLBACKS)
+async def test_a_rollout_is_rolled_back_only_where_it_is_known_to_be_applied(states, target, reason) -> None:
+    bot = make_bot()
+    canary = seed_rollout(bot, states)
+    with pytest.raises(RequestError, match=reason):
+        await propose_rollout_revert(
+            bot, canary, select_changed_hosts(bot, canary.change, target), make_slack_account(BOB)
+        )
+
+
+async def test_a_deactivated_user_cannot_request_the_rollback_of_a_rollout() -> None:
+    bot = make_bot()
+    account = make_slack_account(BOB, ineligible_reason="deactivated")
+    with pytest.raises(RequestError, match="deactivated"):
+        await propose_rollout_revert(bot, seed_rollout(bot, [FIXED_FIELDS] * 8), HOSTS, account)
+
+
+async def test_a_rollback_leaves_out_impossible_hosts_and_has_the_highest_risk(monkeypatch: pytest.MonkeyPatch) -> None:
+    bot = make_bot()
+    canary = seed_rollout(bot, [*[FIXED_FIELDS] * 5, FAILED])
+    drafts = [build_change(risk, id=f"c{host}", host=host) for risk, host in zip(Risk, HOSTS, strict=False)]
+    monkeypatch.setattr(
+        "bot.engine.change.revert_rollout.draft_rollback", AsyncMock(side_effect=[*drafts, Refused("no")])
+    )
+    bot.observer.visit = AsyncMock()
+    bot.policy.current = replace(POLICY, rules=POLICY.rules[:1])
+    bot = replace(bot, inventory=Inventory(hosts={host: bot.host(host) for host in HOSTS[:4]}))
+    rollback = bot.store.records[await propose_rollout_revert(bot, canary, HOSTS, make_slack_account(BOB))].change
+    assert (list(list_hosts(rollback)), rollback.plan.risk) == (HOSTS[:2], Risk.MEDIUM)
+    assert [reason.partition(":")[0] for reason in rollback.left_out] == HOSTS[2:5]
