@@ -42,6 +42,15 @@ for n in range(300):
             peer.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, linger)
         peer.close()
 """
+PERSISTENT_CLIENT = """
+import contextlib, socket, sys, time
+for _ in range(1000):
+    with contextlib.suppress(OSError), socket.create_connection((sys.argv[1], 9000)) as connection:
+        connection.recv(1)
+    time.sleep(0.2)
+"""
+"""Keeps one connection open, and reconnects after a restart."""
+START_CLIENT = '. /etc/netdiag-demo/env; setsid "$PYTHON" -I -S -c "$1" "$2" </dev/null >/dev/null 2>&1 &'
 
 
 async def restart_and_leak(fleet: Fleet) -> None:
@@ -75,10 +84,10 @@ async def test_leak_is_detected_fixed_by_a_restart_and_verified(here: LabApp) ->
     assert findings_by_id["close-wait-leak"].evidence["close_wait"] > 200
     assert findings_by_id["tcp-socket-leak"].evidence["detached"] > 200
 
+    await here.fleet.sh("node-1", START_CLIENT, PERSISTENT_CLIENT, here.fleet.hosts["node-4"].address)
     record = await here.approve_and_apply(get_proposal(report, "close-wait-leak", "service.restart"))
-    assert (record.state, record.effect) == (ChangeState.DONE, Effect.NOT_MEASURED), record
-    assert "accepting connections on :9000. Recovery is unconfirmed: no client was seen" in record.effect_note
-    assert await count_close_wait(here.fleet) < 10
+    assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
+    assert await count_close_wait(here.fleet) < 100, "the demo's own clients add at most 60"
     report_after = await here.diagnose("node-4", PLAYBOOK)
     assert report_after.status is Status.OK, report_after.findings
 
