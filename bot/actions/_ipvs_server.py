@@ -67,7 +67,7 @@ class ServerEditor:
 
         That is the standby of servers which listen only on the VIP. The safety condition could never hold there.
         """
-        if not (self.director.is_standby and self.director.uses_keepalived and self.usage and self.tests):
+        if not (self.director.is_known_standby and self.usage and self.tests):
             return False
         is_inconclusive = self.tests.outcome != "accepted" and Health.SILENT in self.usage.others.values()
         return self.usage.objection == Objection.ALONE and is_inconclusive and not self.director.may_hash

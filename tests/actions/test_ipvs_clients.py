@@ -55,6 +55,7 @@ def read_director(case: dict[str, Any]) -> Snapshot:
         "outcome": case.get("outcome", "accepted"),
         "others_accepting": case.get("accepting", 0),
         "service_packets": case.get("packets", 0),
+        "vip_hidden": case.get("hidden", False),
     }
     facts = {"servers": {TARGET: usage}, "tests": {} if case.get("old_gate") else {TARGET: tests}}
     snapshot = make_snapshot({"facts": {"ipvs_servers": facts}, "without": case.get("without", {})})
@@ -84,6 +85,8 @@ ROLES = {
     "backup with synced connections": ({"bound": False, "use": "open"}, "node-3 is on standby"),
     "no VIP and no manager": ({"bound": False, "owner": ""}, "node-3 may be on standby"),
     "forwarding without a local VIP": ({"bound": False, "packets": 40}, ""),
+    "VIP only on lo": ({"hidden": True}, "node-3 may be on standby (it has"),
+    "anycast with clients": ({"hidden": True, "packets": 40}, ""),
     "kube-proxy": ({"bound": False, "owner": "kube-proxy"}, ""),
     "addresses not read": ({"bound": None}, ""),
 }
@@ -113,7 +116,15 @@ def test_the_standby_of_servers_that_listen_only_on_the_vip_can_be_drained() -> 
 
 @pytest.mark.parametrize(
     "difference",
-    [{"bound": True}, {"packets": 9}, {"owner": ""}, {"outcome": "accepted"}, {"spare": "closed"}, {"scheduler": "sh"}],
+    [
+        {"bound": True},
+        {"bound": True, "hidden": True},
+        {"packets": 9},
+        {"owner": ""},
+        {"outcome": "accepted"},
+        {"spare": "closed"},
+        {"scheduler": "sh"},
+    ],
     ids=str,
 )
 def test_any_other_drain_needs_a_server_that_is_answering(difference: dict[str, Any]) -> None:

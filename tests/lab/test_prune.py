@@ -320,6 +320,21 @@ async def test_a_drain_is_stale_after_the_vip_has_moved(director: Director) -> N
     assert " -w 1" in await director.read_options("tcp-idle")
 
 
+async def test_a_standby_may_keep_the_vip_on_lo(director: Director) -> None:
+    await director.set_up("tcp-idle")
+    await director.fleet.sh("lb-1", "echo 1 >/proc/sys/net/ipv4/conf/all/arp_ignore")
+    try:
+        on_standby = await director.request("tcp-idle", "ipvs.drain")
+        await director.fleet.sh("lb-1", "ip address add 10.60.0.1/32 dev eth0")
+        record = await director.apply(on_standby)
+    finally:
+        await director.fleet.sh(
+            "lb-1", "echo 0 >/proc/sys/net/ipv4/conf/all/arp_ignore; ip address flush dev eth0 to 10.60.0.1"
+        )
+    assert "may be on standby (it has 10.60.0.1 only on lo)" in on_standby.change.plan.impact
+    assert "is the active director" in record.reason
+
+
 async def test_a_director_that_forwards_without_a_local_vip_is_not_on_standby(director: Director) -> None:
     route = "local 10.60.0.1 dev lo table main"
     await director.fleet.sh("lb-1", f"ip address del 10.60.0.1/32 dev lo; ip route add {route}")

@@ -42,7 +42,7 @@ _LINE = re.compile(
 )
 _TESTS_LINE = re.compile(
     rf"tests (?P<target>{_TARGET}) (?P<outcome>accepted|refused|silent|unreachable|untested) "
-    r"(?P<accepting>[0-9]{1,9}) (?P<packets>[0-9]{1,20})"
+    r"(?P<accepting>[0-9]{1,9}) (?P<packets>[0-9]{1,20})(?P<hidden> hidden)?"
 )
 
 
@@ -55,6 +55,8 @@ class ServerTests(Facts):
     """Number of the service's other servers that accepted the same test."""
     service_packets: int
     """Packets that this director forwarded to any server of the service meanwhile."""
+    vip_hidden: bool = False
+    """Whether the virtual address is only on `lo`, and the director does not answer ARP or NDP for it."""
 
 
 class ServerUse(Facts):
@@ -118,6 +120,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IpvsServers
                 outcome=match["outcome"],
                 others_accepting=int(match["accepting"]),
                 service_packets=int(match["packets"]),
+                vip_hidden=bool(match["hidden"]),
             )
             continue
         match = _LINE.fullmatch(line)

@@ -16,11 +16,19 @@ test_removed_server() {
   test_server "$kind" "$server"
 }
 
+# Prints "hidden" if the VIP is only on lo and ARP or NDP for it is not answered, as on a standby that is also a real server.
+print_vip_visibility() {
+  vip=$(print_address "$service")
+  [ "$(ip -o address show to "$vip" | awk '{ print $2 }' | sort -u)" = lo ] || return 0
+  case $vip in *:*) ;; *) grep -qs '[1-8]' /proc/sys/net/ipv4/conf/*/arp_ignore || return 0 ;; esac
+  echo " hidden"
+}
+
 {
   test_removed_server
   measure_use "$kind" "$service" "$server"
 } | awk -v kind="$kind" -v service="$service" -v server="$server" -v target="$target" "$REPORT_TESTS$JUDGE" | {
-  read -r tests && echo "$tests" &&
+  read -r tests && echo "$tests$(print_vip_visibility)" &&
     read -r verdict &&
     options=$(sh -c "$READ_OPTIONS" sh "$kind" "$service" "$server") &&
     echo "$target $verdict $options"
