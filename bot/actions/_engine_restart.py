@@ -10,10 +10,18 @@ from bot.actions._container_effects import (
     find_monitoring_unit,
     list_processes,
 )
+from bot.actions._engine_scripts import (
+    READ_STATE_SCRIPTS,
+    RESTART_SCRIPTS,
+    SERVER_PATTERN,
+    TEST_CONFIG_SCRIPTS,
+    USER_PATTERN,
+    build_script_call,
+)
+from bot.actions._service_effects import add_missing_test
 from bot.actions._ssh_protection import explain_protected_host_network, explain_protected_process, read_ssh_connection
 from bot.core.change.action import Refused
 from bot.core.change.change import Argv, HostCheck, Plan, Workload
-from bot.core.change.command import Command, write_script_call
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.container_details.facts import ContainerDetails
@@ -25,62 +33,6 @@ STEP_TIMEOUT_SECONDS = 300
 """The container's own stop timeout applies, which can be minutes for a database."""
 MAX_CONTAINERS_SHARING_NETWORK = 8
 _MIN_ID_DIGITS = 12
-_PLACEHOLDER_PATTERNS = {"name": "[A-Za-z0-9][A-Za-z0-9_.-]*", "user": "[A-Za-z_][A-Za-z0-9_.@-]*"}
-
-# The scripts take the container's name and the pid of its first process. An engine also accepts the beginning of an ID
-# as a name, so the name is compared: otherwise the gate's rule for one container would cover others.
-_STATE_FUNCTIONS = (
-    'name=$1 pid=$2; inspect() { engine container inspect -f "$1" "$name"; }; '
-    'state() { found=$(inspect "{{.Name}} {{.State.Status}} {{.State.Pid}}"); case ${found#/} in '
-    '"$name running $pid") echo unchanged ;; "$name running "*) echo restarted ;; *) echo down ;; esac; }'
-)
-_DOCKER_FUNCTION = 'engine() { docker -H unix:///run/docker.sock "$@"; }'
-# With INVOCATION_ID, Podman would leave the container's monitor in the cgroup of the service that netdiag runs in.
-_PODMAN_FUNCTION = 'unset INVOCATION_ID; engine() { podman "$@"; }'
-_RESTART_WITH_ENGINE = 'restart() { engine restart "$name"; }'
-# `podman restart` ends the container's monitor. If that is the main process of a unit, as with Quadlet, systemd then
-# removes the container. It can also leave a container stopped, because the old pasta still holds the published ports.
-_RESTART_WITH_UNIT = (
-    'manager=--user; [ "$(id -u)" != 0 ] || manager=--system; restart() { monitor=$(inspect "{{.State.ConmonPid}}"); '
-    r'unit=$(sed -n "s|.*/\([^/]*[.]service\)\(/runtime\)\{0,1\}\$|\1|p" "/proc/$monitor/cgroup" | tail -n 1); '
-    'if [ -n "$unit" ] && [ "$(systemctl $manager show -p MainPID -- "$unit")" = "MainPID=$monitor" ]; '
-    'then systemctl $manager restart -- "$unit"; else engine restart "$name" || '
-    '{ sleep 2; engine start "$name"; } || { sleep 5; engine start "$name"; }; fi; }'
-)
-_RESTART_AND_WATCH = (
-    '[ "$(state)" = unchanged ] || { echo "$name is no longer the container that was approved"; exit 1; }; '
-    'restart || exit; pid=$(inspect "{{.State.Pid}}"); sleep "$3"; '
-    '[ "$(state)" = unchanged ] || { echo "$name exited within $3 s; see its logs"; exit 1; }'
-)
-
-
-def _run_as_user(script: str) -> str:
-    """A rootless Podman runs programs that its user configured, so they get no variable or open file of root's.
-
-    The user's name precedes the script's arguments. A pipe loses the exit status, so success is a final "ok".
-    """
-    return (
-        'user=$1; shift; cd / && uid=$(id -u "$user") && [ "$uid" != 0 ] || exit; '
-        'output=$(env -i PATH="$PATH" XDG_RUNTIME_DIR="/run/user/$uid" runuser -u "$user" -- '
-        f'sh -c {shlex.quote(f"({script}) && echo ok")} sh "$@" 2>&1 | tail -c 1000); '
-        'printf "%s\\n" "${output%ok}"; [ "${output%ok}" != "$output" ]'
-    )
-
-
-_READ_PODMAN = f"{_PODMAN_FUNCTION}; {_STATE_FUNCTIONS}; state 2>/dev/null"
-_RESTART_PODMAN = f"{_PODMAN_FUNCTION}; {_STATE_FUNCTIONS}; {_RESTART_WITH_UNIT}; {_RESTART_AND_WATCH}"
-READ_STATE_SCRIPTS = {
-    "docker": f"{_DOCKER_FUNCTION}; {_STATE_FUNCTIONS}; state",
-    "podman": _READ_PODMAN,
-    "rootless": _run_as_user(_READ_PODMAN),
-}
-"""sh: prints whether container $1 is still running as pid $2 ("unchanged"), has "restarted", or is "down"."""
-RESTART_SCRIPTS = {
-    "docker": f"{_DOCKER_FUNCTION}; {_STATE_FUNCTIONS}; {_RESTART_WITH_ENGINE}; {_RESTART_AND_WATCH}",
-    "podman": _RESTART_PODMAN,
-    "rootless": _run_as_user(_RESTART_PODMAN),
-}
-"""sh: restarts that container, and fails unless it stays up for $3 seconds."""
 
 
 def find_container(name_or_id: str, facts: ContainerEngineFacts) -> Container | Refused:
@@ -129,7 +81,37 @@ def plan_restart(name_or_id: str, facts: ContainerEngineFacts, snapshot: Snapsho
     for target in (container, *dependents):
         if isinstance(restart_plan, Plan):
             restart_plan = add_container_effects(restart_plan, target, details_by_id[target.id], snapshot)
-    return restart_plan
+    if isinstance(restart_plan, Refused):
+        return restart_plan
+    return _add_config_tests(restart_plan, [container, *dependents], details_by_id)
+
+
+def _add_config_tests(
+    plan: Plan, containers: Sequence[Container], details_by_id: Mapping[str, ContainerDetails | None]
+) -> Plan:
+    """Every test precedes the first restart."""
+    untested = []
+    for container in containers:
+        details = details_by_id[container.id]
+        # A unit creates a new container, possibly from another image and with other files.
+        if details and re.fullmatch(SERVER_PATTERN, details.server) and not find_monitoring_unit(details):
+            plan = _prepend_config_test(plan, container, details.server)
+        else:
+            untested.append(container.label)
+    return add_missing_test(plan, f"netdiag has none for {', '.join(untested)}") if untested else plan
+
+
+def _prepend_config_test(plan: Plan, container: Container, server: str) -> Plan:
+    option = "-c" if server == "haproxy" else "-t"
+    command = _format_as_owner(container, (container.engine, "exec", container.name, server, option))
+    description = f"Tests the configuration in {container.label} ({server} {option}), and stops if it has an error."
+    return plan.model_copy(
+        update={
+            "steps": ((*build_script_call(TEST_CONFIG_SCRIPTS, container), server), *plan.steps),
+            "told": (description, *plan.told),
+            "readable": ((f"{command}  # with its usual arguments; stops on an error",), *plan.readable),
+        }
+    )
 
 
 def _restarts_with(container: ContainerDetails | None, owner: ContainerDetails | None) -> bool:
@@ -153,7 +135,7 @@ def _reason_to_refuse(container: Container, facts: ContainerEngineFacts, snapsho
         return f"{container.label} is not running: its state is {container.state}"
     if orchestrator := container.find_orchestrator():
         return f"{container.label} is managed by {orchestrator}, so it must be restarted there"
-    if container.user and not re.fullmatch(_PLACEHOLDER_PATTERNS["user"], container.user):
+    if container.user and not re.fullmatch(USER_PATTERN, container.user):
         return f"the owner of {container.label} has no user name"
     ssh_connection = read_ssh_connection(snapshot)
     reasons = [
@@ -175,7 +157,7 @@ def _build_plan(
     network_warning = "" if keeps_network else ", sysctls set at runtime are reset, and the IP address may change"
     return Plan(
         steps=tuple(
-            (*_build_script_call(RESTART_SCRIPTS, target), str(WATCH_SECONDS)) for target in affected_containers
+            (*build_script_call(RESTART_SCRIPTS, target), str(WATCH_SECONDS)) for target in affected_containers
         ),
         told=tuple(_describe_step(target, container, details_by_id[target.id]) for target in affected_containers),
         readable=tuple(_write_readable(target, details_by_id[target.id]) for target in affected_containers),
@@ -195,17 +177,10 @@ def _build_plan(
     )
 
 
-def _build_script_call(scripts: dict[str, str], container: Container) -> Argv:
-    arguments = container.name, str(container.pid)
-    if container.user:
-        return ("sh", "-c", scripts["rootless"], "sh", container.user, *arguments)
-    return ("sh", "-c", scripts[container.engine], "sh", *arguments)
-
-
 def _check_state(container: Container, state: str) -> HostCheck:
     return HostCheck(
         about=f"container {container.label}",
-        argv=_build_script_call(READ_STATE_SCRIPTS, container),
+        argv=build_script_call(READ_STATE_SCRIPTS, container),
         expect=state,
         if_mismatch=f"container {container.label} has been restarted or stopped" if state == "unchanged" else "",
     )
@@ -231,9 +206,13 @@ def _describe_step(container: Container, network_owner: Container, details: Cont
     return f"Runs `{shlex.join(_build_command(container, details))}`{user_note}{unit_note}.{reason}"
 
 
-def _write_readable(container: Container, details: ContainerDetails | None) -> tuple[str, ...]:
+def _format_as_owner(container: Container, command: Argv) -> str:
     sudo = ("sudo", "-u", container.user) if container.user else ()
-    command = shlex.join((*sudo, *_build_command(container, details)))
+    return shlex.join((*sudo, *command))
+
+
+def _write_readable(container: Container, details: ContainerDetails | None) -> tuple[str, ...]:
+    command = _format_as_owner(container, _build_command(container, details))
     if container.engine == "podman" and details is None:
         return (command, "# Or its systemd unit, if it has one.")
     return (command,)
@@ -245,23 +224,3 @@ def _describe_network(container: Container) -> str:
     if container.network_mode == "container":
         return "The container starts again in the network namespace that it shares with another one."
     return "The container starts again in a new network namespace."
-
-
-def _declare_commands(variant: str, arguments: str, target: str) -> tuple[Command, Command]:
-    """The check needs a rule too, because it runs the engine."""
-    return (
-        Command("read", write_script_call(READ_STATE_SCRIPTS[variant], arguments), target, types=_PLACEHOLDER_PATTERNS),
-        Command(
-            "change",
-            write_script_call(RESTART_SCRIPTS[variant], f"{arguments} <seconds>"),
-            target,
-            types=_PLACEHOLDER_PATTERNS,
-        ),
-    )
-
-
-COMMANDS = (
-    *_declare_commands("docker", "<name> <pid>", "<name>"),
-    *_declare_commands("podman", "<name> <pid>", "<name>"),
-    *_declare_commands("rootless", "<user> <name> <pid>", "<name>@<user>"),
-)

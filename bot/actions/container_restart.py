@@ -8,7 +8,7 @@ from typing import Any
 
 from pydantic import Field
 
-from bot.actions import _engine_restart
+from bot.actions import _engine_restart, _engine_scripts
 from bot.actions._common import check_same_process, require_facts
 from bot.actions._container_effects import add_data_loss_of_processes, list_processes
 from bot.actions._service_effects import add_missing_test
@@ -70,8 +70,7 @@ def plan(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused:
     restart_plan = _plan_in_pod(params, snapshot) if params.pod else _plan_with_engine(params, snapshot)
     if isinstance(restart_plan, Refused):
         return restart_plan
-    restart_plan = restart_plan.model_copy(update={"ready_timeout": params.ready_timeout or 0})
-    return add_missing_test(restart_plan, "the server runs in a container")
+    return restart_plan.model_copy(update={"ready_timeout": params.ready_timeout or 0})
 
 
 def _plan_with_engine(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused:
@@ -110,7 +109,8 @@ def _plan_in_pod(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused
             missing_requirement = "no CRI socket in a usual place"
         return Refused(f"the container cannot be restarted: this node has {missing_requirement}")
     oldest_process = min(processes, key=lambda process: (process.start_time, process.pid))
-    return add_data_loss_of_processes(_build_plan(oldest_process, runtime), processes, is_recreated=True)
+    restart_plan = add_data_loss_of_processes(_build_plan(oldest_process, runtime), processes, is_recreated=True)
+    return add_missing_test(restart_plan, "the kubelet creates a new container")
 
 
 def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan:
@@ -209,7 +209,7 @@ COMMANDS = (
         types=_PLACEHOLDER_PATTERNS,
     ),
     Command("change", _STOP_WITH_CRICTL, "<container>", types=_PLACEHOLDER_PATTERNS),
-    *_engine_restart.COMMANDS,
+    *_engine_scripts.COMMANDS,
 )
 ACTION = Action(
     name="container.restart",

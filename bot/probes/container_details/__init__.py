@@ -1,4 +1,4 @@
-"""Reads which systemd units run each container, and whether it keeps data in memory.
+"""Reads which systemd units run each container, which server it starts, and whether it keeps data in memory.
 
 It runs only when the restart of a container or service is about to be proposed.
 """
@@ -51,6 +51,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerDe
             supervisors=supervisors,
             stores=sorted(stores[container["id"]] | stores[container["pid"]]),
             persists={"yes": True, "no": False}.get(container["persists"]),
+            server=sanitize_text(container["server"], 20),
         )
         for container, supervisors in find_supervisors(rows).items()
         if container["id"]

@@ -43,6 +43,8 @@ class ContainerDetails(Facts):
     """Its servers that keep data in memory: "memcached" or "redis"."""
     persists: bool | None = None
     """Whether Redis is configured to save its data to a disk; null when that was not read."""
+    server: str = ""
+    """The program that it starts, if that has a configuration test."""
 
 
 class ContainerDetailsFacts(PartialFacts):

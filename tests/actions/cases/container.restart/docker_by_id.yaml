@@ -9,7 +9,7 @@ plan:
   inverse: []
 card: |
   restart web
-  The container starts again in a new network namespace. A config test is not possible, because the server runs in a container.
+  The container starts again in a new network namespace. A config test is not possible, because netdiag has none for web.
   - Change: restart Docker container web
   - Does: Runs `docker restart web`.
   - Runs: docker restart web

@@ -10,7 +10,7 @@ plan:
   inverse: []
 card: |
   restart vpn, api
-  The container starts again in a new network namespace. A config test is not possible, because the server runs in a container.
+  The container starts again in a new network namespace. A config test is not possible, because netdiag has none for vpn, api.
   - Change: restart Docker containers vpn, api
   - Does: Runs `docker restart vpn`.
   - Does: Runs `docker restart api`. It uses the network namespace of vpn.

@@ -9,7 +9,7 @@ plan:
   inverse: []
 card: |
   restart web
-  The container starts again in the host's network namespace, which keeps its sysctls. A config test is not possible, because the server runs in a container.
+  The container starts again in the host's network namespace, which keeps its sysctls. A config test is not possible, because netdiag has none for web.
   - Change: restart Podman container web
   - Does: Runs `podman restart web`.
   - Runs: podman restart web

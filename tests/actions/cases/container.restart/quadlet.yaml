@@ -15,7 +15,7 @@ plan:
   inverse: []
 card: |
   restart web
-  The container starts again in a new network namespace. A config test is not possible, because the server runs in a container.
+  The container starts again in a new network namespace. A config test is not possible, because netdiag has none for web.
   - Change: restart Podman container web
   - Does: Runs `systemctl restart web.service`.
   - Runs: systemctl restart web.service

@@ -9,7 +9,7 @@ plan:
   inverse: []
 card: |
   restart web@dev
-  The container starts again in a new network namespace. A config test is not possible, because the server runs in a container.
+  The container starts again in a new network namespace. A config test is not possible, because netdiag has none for web@dev.
   - Change: restart Podman container web@dev
   - Does: Runs `podman restart web` as dev.
   - Runs: sudo -u dev podman restart web
