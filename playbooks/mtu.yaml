@@ -85,7 +85,9 @@ findings:
               netns: "{p.netns}"
               key: net.ipv4.tcp_mtu_probing
               value: "1"
-            notes: This also helps the connections that are already stalled, and applies to both IPv4 and IPv6.
+            notes: >-
+              This also helps the connections that are already stalled, over IPv4 and IPv6. Each new one still stalls for
+              a few seconds, so the finding can remain.
     manual_steps:
       - text: Vary the ping size (-s) to find the largest packet that gets a reply
         run: "ping -c 2 -M do -s {ping_size} {p.address}"

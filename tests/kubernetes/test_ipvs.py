@@ -124,6 +124,6 @@ def test_stale_server_of_a_stopped_kube_proxy_is_pruned(cluster: Cluster, shop: 
     assert causes.keys() == {"ipvs-stale-real-server", "kube-proxy-not-syncing"}
     assert "Service shop/web" in causes["ipvs-stale-real-server"]["harm"]
     result = approve(cluster, host["proposals"][0])
-    assert (result["state"], result["effect"]) == ("done", "resolved")
+    assert (result["state"], result["effect"]) == ("done", "not-measured")
     assert "the watch proves nothing" in result["effect_note"]
     assert f"-t {WEB} -r {stale_server} " not in cluster.run_on("node-2", "ipvsadm -Sn")

@@ -21,6 +21,7 @@ from bot.core.path.answer import PathStatus, describe_path_after_change
 from bot.core.path.question import PathQuestion
 from bot.core.timestamps import format_timestamp, parse_timestamp
 from bot.engine.change.context import ChangeContext
+from bot.engine.change.need import was_dormant
 from bot.engine.change.path_fixes import read_question, read_run_data, retest_path, verify_by_path
 from bot.engine.change.readiness import NotReady, ReadinessWatch
 from bot.engine.change.symptom import NO_CLIENT, SymptomReader, SymptomState
@@ -163,12 +164,12 @@ class Assessment:
             if not unread and (relapse := await self._find_relapse(watch)):
                 return relapse
             if state.effect is Effect.RESOLVED:
-                state = self._describe_problem(unread) if unread else self._require_clients(state, reader, watch)
+                state = self._describe_problem(unread) if unread else await self._require_clients(state, reader, watch)
             if self.is_recheck or visit_count >= visits_by_effect.get(state.effect, MAX_VISITS):
                 return state
             await asyncio.sleep(self.context.poll_interval)
 
-    def _require_clients(self, state: SymptomState, reader: SymptomReader, watch: ReadinessWatch) -> SymptomState:
+    async def _require_clients(self, state: SymptomState, reader: SymptomReader, watch: ReadinessWatch) -> SymptomState:
         doubt = state.doubt
         is_about_server = bool(watch.listeners) and "process" in reader.scope
         # Without `traffic`, nothing else can show a client. A service that was started may not be listening yet.
@@ -176,6 +177,11 @@ class Assessment:
             doubt = "" if _is_finding_served(reader.scope, watch) else NO_CLIENT
         elif not watch.baselines and (restart_note := describe_until_restart(self.steps[0])):
             return replace(state, effect=Effect.NOT_MEASURED, note=join_sentences(_UNCONFIRMED, restart_note))
+        elif (
+            not doubt and reader.check.traffic not in (None, "peer") and await was_dormant(self.context, self.steps[0])
+        ):
+            # The counters cover a whole namespace, so the traffic in them may never have been affected.
+            doubt = "the symptom had paused before the change, and the affected traffic may not have returned"
         if not doubt:
             return state
         note = join_sentences(watch.describe(), f"{_UNCONFIRMED}: {doubt}")

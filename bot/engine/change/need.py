@@ -20,6 +20,7 @@ from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.compare import ComparingReader
 from bot.engine.diagnosis.observe import HostReader, diagnose_host
 from bot.engine.diagnosis.totals_loader import TotalsLoader
+from bot.engine.ports import value_kinds
 
 MAX_TESTS = 2
 """An approved fix is dropped only if a second test agrees."""
@@ -46,7 +47,14 @@ async def check_need(context: ChangeContext, host: Host, record: ChangeRecord) -
         return Need(Cause.UNKNOWN, f"the diagnosis took more than {REDIAGNOSIS_SECONDS} s")
     except RequestError as error:
         return Need(Cause.CHANGED, f"its diagnosis cannot be repeated: {error}")
+    await context.store.put_value(value_kinds.NEED, record.change.id, {"is_dormant": need.cause is Cause.DORMANT})
     return Need(Cause.PRESENT) if need.cause is Cause.DORMANT else need
+
+
+async def was_dormant(context: ChangeContext, change: Change) -> bool:
+    """Whether the fix ran although its symptom had paused."""
+    stored = await context.store.get_value(value_kinds.NEED, change.id) or {}
+    return bool(stored.get("is_dormant"))
 
 
 def describe_fix(context: ChangeContext, change: Change) -> ProposedFix | None:

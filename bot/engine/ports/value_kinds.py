@@ -25,6 +25,7 @@ ALERT_REPORT = _expiring("alert-report", "{report}", "a diagnosis to post; empty
 ASSISTANT_REQUESTS = _expiring("assistant-question", "{second: count}", "a user's requests in the last hour")
 BASELINE = _expiring("baseline", "Baseline", "the listeners of a service before its last restart or reload")
 FINDING = _expiring("finding", "Finding", "the evidence that the effect of a change is compared with")
+NEED = _expiring("need", "{is_dormant}", "whether the symptom had paused when its fix ran")
 NOTICES = _expiring("notices", "NoticeState", "who was asked to approve a change, and when")
 OLD_SOCKETS = _expiring("old-sockets", "{sockets}", "the connections from before a fix, which may keep failing")
 ROLLOUT = _expiring("rollout", "StoredRollout", "the changes for the other hosts of a change")

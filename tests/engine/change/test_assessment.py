@@ -162,6 +162,23 @@ async def test_a_setting_is_confirmed_only_by_its_traffic(tmp_path, traffic, cou
     assert (await apply_fix(harness, f"{SINGLE_STEP}    traffic: {traffic}\n")).effect is effect
 
 
+@pytest.mark.parametrize(("served_before", "effect"), [("old", Effect.RESOLVED), ("new", Effect.NOT_MEASURED)])
+async def test_other_traffic_does_not_confirm_a_fix_whose_symptom_had_paused(tmp_path, served_before, effect):
+    harness = ChangeHarness(tmp_path)
+    harness.follows = False
+    playbook = f"{SINGLE_STEP}    traffic: accepted\n    intermittent: true\n"
+    harness.playbook = load_values_playbook(playbook, harness.actions)
+    change_id = await harness.propose_and_approve()
+
+    def visit():
+        harness.served.write_text("new" if harness.host.write_count else served_before)
+        return build_snapshot(counters={"PassiveOpens": 5}, **harness.snapshot().outcomes)
+
+    harness.visit_result = visit
+    record = await harness.bot().apply_one(change_id)
+    assert (record.state, record.effect) == (ChangeState.DONE, effect)
+
+
 async def test_a_finding_that_vanishes_with_its_subject_is_not_fixed(tmp_path):
     harness = ChangeHarness(tmp_path)
     vanished = replace(harness.snapshot(), outcomes={"values": (ValueFacts(rows=[]),)})
