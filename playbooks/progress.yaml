@@ -214,7 +214,7 @@ findings:
         a worker or connection limit get no restart. A server counts as starting for five minutes, unless it holds a
         connection or is deadlocked.
       - >-
-        A server's own full queue is recognized as back-pressure only if it never replies, as with syslog over plain TCP.
+        A server's own full queue is recognized as back-pressure only if it mostly receives, as a log collector does.
         A deadlock among some threads of such a server can look the same.
       - >-
         The duration comes from TCP timers. UDP and unix sockets have none, so they need an earlier diagnosis or sweep

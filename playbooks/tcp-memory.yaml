@@ -2,7 +2,7 @@ name: tcp-memory
 title: Socket memory
 description: Is TCP or UDP running out of buffer memory, and which processes are using it?
 protocol: tcp
-probes: [sockstat, tcp_ext, netns, sysctl_net, kernel_log]
+probes: [sockstat, tcp_ext, netns, sysctl_net, kernel_log, left_open]
 
 findings:
   - id: tcp-memory-exhausted
@@ -27,6 +27,13 @@ findings:
       top_holds_most: 2 * top.bytes > sockstat.tcp_mem_pages * l.page_size
       mostly_unread: 2 * sockstat.holders.map(h, h.unread).sum() > sockstat.holders.map(h, h.bytes).sum()
       can_free: unread && top_holds_most && (top.owner.restart == "unit" || top.owner.restart == "" && top.pid != 0)
+      # A slow consumer has unread data too. A restart would lose it, and the memory would fill up again.
+      stalled_queues: >-
+        left_open.stalled.filter(q, q.pid == top.pid && q.kind in ["tcp-accepted", "tcp-outgoing"]
+        && 4 * q.sockets > top.sockets)
+      keeps_dead_sockets: string(top.pid) in left_open.close_wait && left_open.close_wait[string(top.pid)] >= 99
+      is_leaking: 2 * top.close_wait > top.sockets && keeps_dead_sockets && !stalled_queues.exists(q, q.is_held_up)
+      needs_restart: unread && top_holds_most && (is_leaking || stalled_queues.exists(q, q.is_abandoned))
     when: peak >= l.tcp_max || (peak >= l.tcp_pressure && size(log_lines) > 0)
     severity: critical
     scope: {}
@@ -68,11 +75,11 @@ findings:
       - run: sysctl net.ipv4.tcp_mem
     traffic: tcp
     fixes:
-      - when: unread && top_holds_most && top.owner.restart == "unit"
+      - when: needs_restart && top.owner.restart == "unit"
         steps:
           - service.restart: {unit: "{top.owner.restart_unit}"}
             notes: The memory will fill up again unless the program reads from its connections or closes them.
-      - when: unread && top_holds_most && top.owner.restart == "" && top.pid != 0
+      - when: needs_restart && top.owner.restart == "" && top.pid != 0
         steps:
           # A container's PID 1 ignores SIGTERM unless it has a handler.
           - process.terminate: {pid: "{top.pid}", start_time: "{top.start_time}", kill_after: 30}
@@ -93,6 +100,9 @@ findings:
     explains: [tcp-memory-pressure, tcp-orphans, connections-failing]
     notes:
       - "A busy server with many slow clients can fill TCP memory with unsent data. netdiag identifies the process but does not propose a restart."
+      - >-
+        A process that reads slowly, or is waiting for a lock or another server, is not restarted either. A restart needs
+        leaked sockets, a stop by a signal, or data that has been unread for five minutes.
       - In sockstat, `alloc` includes IPv6 sockets and `inuse` does not, so a difference between them is not a leak.
       - >-
         A pod at its cgroup's memory limit has the same symptoms, but they affect only that pod, and tcp_mem is not

@@ -669,6 +669,7 @@ tcp-memory-exhausted:
     l: {tcp_pressure: 6000, tcp_max: 8000, page_size: 4096}
     sockstat: {tcp_mem_pages: 8000, tcp_mem_grown: 0}
     kernel_log.events: []
+    left_open: {close_wait: {"7": 100}, stalled: []}
   pairs:
     - {sockstat.tcp_mem_pages: X, 7999: healthy, 8000: critical}
     - sockstat.tcp_mem_pages: 6000
@@ -676,12 +677,18 @@ tcp-memory-exhausted:
       599.0: critical
       601.0: healthy
     - sockstat.holders:  # half of 8,000 pages
-        - &holder {pid: 7, owner: {restart: unit}, bytes: X, unread: 16000000}
+        - &holder {pid: 7, owner: {restart: unit}, bytes: X, unread: 16000000, sockets: 400, close_wait: 400}
         - {pid: 8}
       16384000: no offer 1
       16384001: offer 1
     - {sockstat.holders: [{<<: *holder, owner: {restart: ""}}], 16384000: no offer 2, 16384001: offer 2}
     - {sockstat.holders: [{<<: *holder, bytes: 20000000, unread: X}], 10000000: no offer 1, 10000001: offer 1}
+    - {sockstat.holders: [{<<: *holder, bytes: 20000000, close_wait: X}], 200: no offer 1, 201: offer 1}
+    - {sockstat.holders: [{<<: *holder, bytes: 20000000}], left_open.close_wait: {"7": X}, 98: no offer 1, 99: offer 1}
+    - sockstat.holders: [{<<: *holder, bytes: 20000000, close_wait: 0}]
+      left_open.stalled: [{pid: 7, kind: tcp-accepted, sockets: X, is_abandoned: true}]
+      100: no offer 1
+      101: offer 1
     - {mostly_unread: false, l.memory: X, 147455999: no offer 3, 147456000: offer 3}  # a quarter of it is 9,000 pages
     - {l.memory: 4294967296, can_free: false, sockstat.holders: [{<<: *holder, bytes: 20000000, unread: X}], 10000000: offer 3, 10000001: no offer 3}
   exempt: &doubled

@@ -192,13 +192,25 @@ def suspend_like_a_jvm():
 
 def collect(timeout, greeting=b""):
     """Reads the start of a stream, and then waits, as rsyslog does when its queue is full."""
-    connection = serve(socket.AF_INET, socket.SOCK_STREAM, send_stream, has_timer=False).accept()[0]
+
+    def read_and_send(connect):
+        connection = connect()
+        connection.setblocking(True)
+        connection.makefile("rb").read(len(greeting))
+        send_stream(lambda: connection)
+
+    connection = serve(socket.AF_INET, socket.SOCK_STREAM, read_and_send, has_timer=False).accept()[0]
     connection.sendall(greeting)
     connection.recv(1000)
     threading.Event().wait(timeout)
 
 
-COLLECTORS = {"full-queue": (100,), "stuck-queue": (None,), "replying": (100, b"hello")}
+COLLECTORS = {
+    "full-queue": (100,),
+    "stuck-queue": (None,),
+    "tls-queue": (100, bytes(3_000)),
+    "replying": (100, bytes(1_000_000)),
+}
 WAITS = {
     "deadlock": lambda: threading.Event().wait(),
     "timed-wait": lambda: threading.Event().wait(100),

@@ -103,6 +103,7 @@ def test_only_a_deadlock_and_a_stop_signal_are_critical(system: str, tmp_path: P
         "debugger": (False, "A pause is deliberate"),
         "jvm": (False, "A debugger is attached"),
         "full-queue": (False, "back-pressure"),
+        "tls-queue": (False, "back-pressure"),
         "stuck-queue": (True, "indicates a deadlock"),
         "replying": (False, "as a whole"),
     }

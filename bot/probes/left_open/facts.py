@@ -17,6 +17,8 @@ _MIN_BYTES = 4_096
 _FIRST_EPHEMERAL_PORT = 32_768
 _MIN_WAIT_SECONDS = 10
 """A client may pause between batches of a long response."""
+_MAX_UNREAD_CONNECTIONS = 100
+_MAX_UNREAD_SECONDS = 300
 
 QueueKind = Literal[
     "tcp-listener",
@@ -130,6 +132,17 @@ class StalledQueue(InProcess):
     def is_held_up(self) -> bool:
         """Whether the obstacle also keeps the process from closing its sockets, which are then not leaked."""
         return self.obstacle in ("paused", "debugger", "stopping", "lock", "peer", "upstream", "back-pressure")
+
+    @computed_field
+    @property
+    def is_abandoned(self) -> bool:
+        """Whether the process is unlikely to read these connections at all: a signal has stopped it, their data has
+        been waiting for five minutes, or it is idle beside more than 100 from which it has never read."""
+        if not self.certain or self.obstacle not in ("", "descriptors"):
+            return self.obstacle == "stopped"
+        is_idle = not (self.busy or self.serving)
+        is_old = max(self.stalled_seconds, self.longest_wait) >= _MAX_UNREAD_SECONDS
+        return is_old or (is_idle and self.never_read > _MAX_UNREAD_CONNECTIONS)
 
     @computed_field
     @property

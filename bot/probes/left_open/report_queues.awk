@@ -43,8 +43,9 @@ function count_connection(inode,   key) {
   connections[key]++
   requests[key] += has_request(inode)
   inode_sum[key] += inode
-  if (acknowledged[inode]) has_replied[key] = 1
-  if (taken[inode] > 0 && amount[inode] >= 32768) has_held_stream[key] = 1
+  bytes_in[key] += taken[inode] + amount[inode]
+  bytes_out[key] += acknowledged[inode]
+  if (taken[inode] > 0 && amount[inode] >= 4096) has_held_stream[key] = 1
 }
 
 # Summarizes all sockets by service and by process.
@@ -65,7 +66,8 @@ function describe_socket(inode,   key, flags) {
   key = service[inode]
   if (key in is_serving) flags = flags ",serving"
   # Its clients only send, as those of a log collector do, and it has stopped reading in the middle of a stream.
-  if (key in has_held_stream && !(key in has_replied)) flags = flags ",collecting"
+  # A TLS handshake and the acknowledgements of RELP are small beside that stream.
+  if (key in has_held_stream && 2 * bytes_out[key] < bytes_in[key]) flags = flags ",collecting"
   if (is_full[inode] || drops[inode] > 0) flags = flags ",overflowed"
   # A client that has reset its connection stays in the queue, but is no longer listed.
   if (kind[inode] == "tcp-listener" && listed_clients[key, round] >= amount[inode]) flags = flags ",timed"

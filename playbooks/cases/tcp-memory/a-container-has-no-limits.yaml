@@ -1,5 +1,7 @@
 about: The host is a container; the memory is its machine's to watch, whatever its own log says.
 facts:
+  socket_fds: {}
+  left_open: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}, "2": {id: "2", label: web/legacy-api}}}
   tcp_ext: {namespaces: {'1': {value: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}, delta: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}}}}

@@ -1,10 +1,12 @@
 about: The founding incident; a pod's process keeps five thousand connections that its peers have left, unread.
 facts:
+  socket_fds: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}, "2": {id: "2", label: web/legacy-api}}}
   tcp_ext: {namespaces: {'1': {value: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}, delta: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}}}}
   sysctl_net: {}
   kernel_log: {events: [{kind: tcp-out-of-memory, last_seconds_ago: 12.0, text: "TCP: out of memory -- consider tuning tcp_mem"}]}
+  left_open: {close_wait: {"53129": 100}}
   sockstat:
     tcp_mem_pages: 42400
     tcp_alloc: 7385

@@ -1,10 +1,12 @@
-about: A service of the host holds it; it is restarted by its manager. Of little memory a quarter is given already.
+about: A service has not read its connections for ten minutes. tcp_mem already has a quarter of the memory.
 facts:
+  socket_fds: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}, "2": {id: "2", label: web/legacy-api}}}
   tcp_ext: {namespaces: {'1': {value: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}, delta: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}}}}
   sysctl_net: {}
   kernel_log: {}
+  left_open: {stalled: [{pid: 99, kind: tcp-accepted, sockets: 20, certain: true, longest_wait: 600}]}
   sockstat:
     tcp_mem_pages: 42500
     limits: {tcp_pressure: 28243, tcp_max: 42360, udp_max: 42360, max_orphans: 8192, tcp_mem: "21180 28243 42360", udp_mem: "42360 56480 84720", available: 1, page_size: 4096, memory: 694157312}

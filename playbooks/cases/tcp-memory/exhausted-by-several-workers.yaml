@@ -1,5 +1,7 @@
 about: No single process holds most of the unread data, and a higher limit is still no fix.
 facts:
+  socket_fds: {}
+  left_open: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}, "2": {id: "2", label: web/legacy-api}}}
   tcp_ext: {namespaces: {'1': {value: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}, delta: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}}}}

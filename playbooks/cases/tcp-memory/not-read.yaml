@@ -1,5 +1,7 @@
 about: Neither the sockets nor the counters could be read.
 facts:
+  socket_fds: {}
+  left_open: {}
   units: {}
   netns: {}
   kernel_log: {}

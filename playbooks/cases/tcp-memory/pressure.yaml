@@ -1,5 +1,7 @@
 about: Above the pressure threshold and below the limit; who holds it could not be told. Orphans and UDP are near theirs.
 facts:
+  socket_fds: {}
+  left_open: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}, "2": {id: "2", label: web/legacy-api}}}
   tcp_ext: {namespaces: {'1': {value: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}, delta: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}}}}

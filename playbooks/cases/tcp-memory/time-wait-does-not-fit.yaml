@@ -1,5 +1,7 @@
 about: A pod has no room for TIME_WAIT, the host has as many and room for more; UDP lost datagrams to memory.
 facts:
+  socket_fds: {}
+  left_open: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}, "2": {id: "2", label: web/shop}}}
   kernel_log: {}

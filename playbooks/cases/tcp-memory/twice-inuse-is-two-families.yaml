@@ -1,5 +1,7 @@
 about: alloc is twice inuse, for half of the sockets are IPv6; a namespace with TIME_WAIT alone has no limit to read.
 facts:
+  socket_fds: {}
+  left_open: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}, "2": {id: "2", label: web/legacy-api}}}
   tcp_ext: {namespaces: {"2": {delta: {TCPTimeWaitOverflow: 0}}}}

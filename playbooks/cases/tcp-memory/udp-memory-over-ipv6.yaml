@@ -1,5 +1,7 @@
 about: IPv6 datagrams are dropped for lack of memory, which only snmp6 counts.
 facts:
+  socket_fds: {}
+  left_open: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   tcp_ext:

@@ -1,5 +1,7 @@
 about: The log tells of it two minutes ago, and the memory is free again; that is news and no fault.
 facts:
+  socket_fds: {}
+  left_open: {}
   units: {}
   netns: {}
   tcp_ext: {namespaces: {'1': {value: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}, delta: {TCPTimeWaitOverflow: 0, UdpMemErrors: 0}}}}
