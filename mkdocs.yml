@@ -112,6 +112,7 @@ nav:
       - contributing/extending.md
       - contributing/path.md
       - contributing/lab.md
+      - contributing/test-data.md
       - contributing/host-scripts.md
       - contributing/privileges.md
       - contributing/change-protocol.md
