@@ -1,11 +1,14 @@
 """Which Slack users may decide, by every flag and every missing flag, and which clicks count."""
 
+from types import SimpleNamespace
 from typing import Any
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from bot.adapters.slack.inbound.clicks import (
     Click,
+    ClickHandler,
     describe_approvers,
     explain_invalid_origin,
     explain_refusal,
@@ -25,9 +28,12 @@ from bot.adapters.slack.views.change_card import APPROVE, DENY
 from bot.core.change.approval import ChangeRecord, ChangeState, Declined
 from bot.core.change.approvers import Approver
 from bot.core.change.policy import Refusal
+from bot.engine.ports import value_kinds
 from tests import phrases
 from tests.fakes.approval import build_change
-from tests.fakes.clock import START
+from tests.fakes.changes import FakeDirectory
+from tests.fakes.clock import START, FakeClock
+from tests.fakes.store import MemoryStore
 
 MEMBER: dict[str, Any] = {
     "id": "U0BOB",
@@ -205,3 +211,27 @@ def test_self_approval_refusal_names_the_approvers_and_offers_a_reminder(
     )
     assert explanation.text == expected
     assert ("change.remind" in str(explanation.blocks)) == bool(asked)
+
+
+@pytest.mark.parametrize(
+    ("fields", "is_shared", "counts"),
+    [
+        ({}, False, True),
+        ({}, True, False),
+        ({"api_app_id": "A2"}, False, False),
+        ({"container": BODY["container"] | {"message_ts": "2.2"}}, False, False),
+        ({"actions": [BODY["actions"][0] | {"value": "unknown"}]}, False, False),
+    ],
+    ids=["valid", "in a shared channel", "another app", "another message", "an unknown token"],
+)
+async def test_a_click_is_either_a_vote_or_a_logged_refusal(monkeypatch, fields, is_shared, counts) -> None:
+    monkeypatch.setattr(Click, "reply", AsyncMock())
+    store, operations = MemoryStore(FakeClock()), AsyncMock()
+    await store.put_value(value_kinds.SLACK_TOKEN, CARD.token, {"change": "c1"})
+    api = AsyncMock(me=SimpleNamespace(team="T1"))
+    api.look_up.return_value = {"channel": {"is_ext_shared": is_shared, "is_pending_ext_shared": False}}
+    cards = AsyncMock(wake=Mock(), find_card=AsyncMock(return_value=CARD), find_copy=AsyncMock(return_value=None))
+    handler = ClickHandler(api, operations, store, FakeDirectory(), cards, FakeClock(), "A1")
+    await handler.handle(read_click(BODY | fields).job())
+    assert operations.approve.called == counts
+    assert [event.kind for event in store.events] == ([] if counts else ["ClickRefused"])

@@ -204,6 +204,7 @@ CONFIRM_CASES = {
     "unreadable": ("applied", ARMED + "CHECK_NOT_STARTED=yes", ("refused unread", "", "applied")),
     "unwritable": ("applied", NEW + ARMED + 'mkdir "$ENTRY/state.new"', ("refused ledger", "", "applied")),
     "locked": ("applied", NEW + ARMED + LOCKED, ("refused busy", "", "applied")),
+    "without timeout": ("applied", NEW + "timeout() { false; }", ("refused tools", "", "applied")),
     "absent": ("", NEW, ("seen absent", "", "")),
     **{state: (state, NEW, (f"seen {state}", "", state)) for state in ("intent", "begun", "underway", *SETTLED_STATES)},
 }
@@ -239,3 +240,13 @@ def test_an_inquiry_voids_only_a_change_that_has_not_started(tmp_path, state, ca
 )
 def test_a_precheck_tests_every_precondition_and_writes_nothing(tmp_path, case, answer) -> None:
     assert run_program(tmp_path, "precheck", "", case) == (answer, "", "")
+
+
+def test_a_rollback_that_ends_early_starts_again(tmp_path) -> None:
+    case = """read_uptime() { UPTIME=$((UPTIME + 1)); }; NETDIAG_UNDO='echo "$1" >>events'; INVERSE() { exit; }"""
+    assert run_program(tmp_path, "rollback", "applied", case).events == "wait again"
+    assert run_program(tmp_path, "rollback", "", f"{case}; write_state confirmed; : >events").events == "wait"
+
+
+def test_the_rollback_records_its_process_so_that_a_confirmation_can_cancel_it(tmp_path) -> None:
+    assert run_program(tmp_path, "rollback", "confirmed", "sleep() { cancel_rollback; }").events == "cancel"

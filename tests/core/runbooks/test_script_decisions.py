@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from bot.core.runbooks.host_programs import READ_DECLARATIONS, RUN_SCRIPT
+from bot.core.runbooks.parameters import has_type
 from tests.support.shell_code import run_shell
 
 
@@ -61,6 +62,7 @@ def test_an_argument_must_have_its_declared_type(host, parameter_type, valid, in
     script = f"NETDIAG_LIMITS=./limits\n{READ_DECLARATIONS}check_file() {{ :; }}; on_call() {{ :; }}\n"
     script += "read_declarations run fix $1"
     assert [value for value in valid + invalid if run_shell(script, f"x={value}", cwd=host).returncode == 0] == valid
+    assert [value for value in valid + invalid if has_type(value, parameter_type)] == valid
 
 
 @pytest.mark.parametrize(("request_", "reason"), [("run fix", "needs x"), ("run other x=a", "declares no script")])

@@ -1,5 +1,6 @@
 """Tests that a person can close an unknown outcome, and only if the host cannot report it."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -103,3 +104,10 @@ async def test_manually_settled_rollback_marks_the_original_reverted(world: Chan
     await bot.wait_until_settled(rollback_id)
     record = await world.record(first)
     assert (record.state, record.reverted_by) == (ChangeState.REVERTED, rollback_id)
+
+
+async def test_only_a_current_approver_settles_a_change(world: ChangeHarness) -> None:
+    change = await make_unknown_change(world)
+    world.shell.cut["inquire"] = "before"
+    world.policy.current = replace(world.policy.current, rules=())
+    assert "policy" in (await world.bot().settle(change, ALICE, ChangeState.DONE, "it worked")).reason

@@ -334,3 +334,11 @@ async def test_a_diagnosis_that_fails_does_not_justify_the_fix(tmp_path, error, 
 def test_only_a_change_that_rests_on_its_finding_is_diagnosed_again(fields):
     assert build_change().is_proposed_fix
     assert not build_change(**fields).is_proposed_fix
+
+
+async def test_the_cause_is_present_if_only_the_first_sample_shows_it(tmp_path):
+    harness = create_harness(tmp_path)
+    record, broken = seed(harness.bot(), build_fix(harness).change), harness.snapshot()
+    recover(harness)
+    harness.visit_result = iter([broken, harness.snapshot()]).__next__
+    assert (await check_need(harness.bot(), NODE, record)).cause.name == "PRESENT"

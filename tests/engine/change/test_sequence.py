@@ -347,6 +347,7 @@ GROUPS_WITH_LEADS: Mapping[str, ApproverGroup] = {**POLICY.groups, "leads": Appr
         ((ONE_LEAD, TWO_OF_ALL), "1 of leads within 30 min"),  # there are fewer than two leads
     ],
 )
+@pytest.mark.exhaustive(quick=3)
 async def test_strictest_step_sets_the_approval_unless_approver_groups_differ(
     tmp_path: Path, rules: tuple[PolicyRule, ...], words: str
 ) -> None:
@@ -367,6 +368,7 @@ async def test_strictest_step_sets_the_approval_unless_approver_groups_differ(
         assert (await world.record(first.follow_up)).approval == "1 of leads within 15 min"
 
 
+@pytest.mark.exhaustive(quick=1)
 async def test_a_fix_is_refused_if_the_policy_never_allows_one_of_its_steps(tmp_path: Path) -> None:
     world = MultiStepHost(tmp_path / "host", parts=2)
     world.risks["served"] = Risk.HIGH
@@ -376,6 +378,7 @@ async def test_a_fix_is_refused_if_the_policy_never_allows_one_of_its_steps(tmp_
     assert await world.store.list() == []
 
 
+@pytest.mark.exhaustive(quick=1)
 async def test_step_that_depends_on_an_earlier_step_is_planned_later(tmp_path: Path) -> None:
     world = MultiStepHost(tmp_path / "host", parts=2)
     offer = world.playbook.checks[0].offers[0]

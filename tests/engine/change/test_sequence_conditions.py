@@ -9,7 +9,7 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.change.change import LaterStep
 from bot.core.change.sequence import list_steps
 from bot.core.errors import RequestError
-from bot.engine.change.revert import propose_revert
+from bot.engine.change.revert import inverse_change, propose_revert
 from bot.engine.change.sequence import continue_sequence
 from tests.engine.change.seeded import make_bot, seed
 from tests.fakes.approval import BOB, POLICY, build_change, make_plan, make_slack_account
@@ -71,3 +71,9 @@ async def test_an_unfinished_fix_cannot_be_rolled_back(state) -> None:
     bot, steps = seed_steps(f"done {state}")
     with pytest.raises(RequestError, match="has not finished"):
         await propose_revert(bot, steps, make_slack_account(BOB))
+
+
+def test_undoing_a_rollback_does_not_depend_on_the_traffic_check() -> None:
+    plan = make_plan()
+    watched = plan.model_copy(update={"steps": (("netdiag-traffic", "note"), *plan.steps)})
+    assert inverse_change(build_change(plan=watched), "c2", "n", "dave", "p").plan.inverse == plan.steps

@@ -1,5 +1,6 @@
 """What the verification of a stored change concludes from each kind of evidence. Nothing runs on a host."""
 
+import asyncio
 from dataclasses import replace
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
@@ -15,7 +16,7 @@ from bot.core.visit.program import list_parameters
 from bot.engine.change.assessment import Assessment
 from bot.engine.change.baseline import read_baseline, store_baselines
 from bot.engine.change.effect import verify_effect
-from bot.engine.change.readiness import explain_known_outage
+from bot.engine.change.readiness import ReadinessWatch, explain_known_outage
 from bot.engine.change.recheck import recheck_fixes
 from bot.engine.change.workloads import describe_workload
 from bot.engine.ports import value_kinds
@@ -176,3 +177,17 @@ async def test_a_recheck_waits_while_another_change_is_running_on_the_host(other
     seed(bot, build_change(id="c2", now=bot.clock.now()), state=ChangeState(other_state))
     await recheck_fixes(bot)
     assert bool(bot.store.records["c0ffee01"].rechecked_at) == is_rechecked
+
+
+async def test_a_service_without_listeners_is_watched_for_longer(tmp_path, monkeypatch):
+    bot, _ = await seed_applied_fix(tmp_path, after=[build_snapshot()])
+    monkeypatch.setattr("bot.engine.change.readiness.STAY_UP_SECONDS", 3600)
+    watch = ReadinessWatch(bot, NODE, {SHOP: Baseline()})
+    with pytest.raises(TimeoutError):
+        async with asyncio.timeout(0.05):
+            await watch.wait(0, AsyncMock())
+
+
+async def test_a_service_that_has_started_again_is_not_ready(tmp_path):
+    bot, record = await seed_applied_fix(tmp_path, after=[SERVING, build_snapshot(LISTENING, invocation="newer")])
+    assert "keeps restarting" in (await verify_effect(bot, record)).effect_note

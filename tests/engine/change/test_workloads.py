@@ -76,6 +76,8 @@ CLIENTS = {
     "the same port on another host": ([], ["tcp TIME-WAIT 0 0 10.0.0.1:40001 10.0.0.7:80 -"], 0, False),
     "short connections": ([SSHD], [SSHD], 9, True),
     "short connections, perhaps to another server": ([tcp("*:25", "exim[7]")], [tcp("*:25", "exim[7]")], 9, False),
+    "one arrival, perhaps a login": ([SSHD], [SSHD], 1, False),
+    "two arrivals": ([SSHD], [SSHD], 2, True),
     "logins": ([SSHD], [SSHD, *LOGINS], 2, False),
     "connections that only queue up": ([], [QUEUED], 3, False),
     "a queue that has drained": ([QUEUED], [], 0, True),
