@@ -77,7 +77,7 @@ def test_a_route_is_deleted_only_if_its_first_match_is_exact(selectors, listing,
 
 
 @pytest.mark.parametrize(("family", "network", "permitted"), [("-4", "10.9.0.0/16", True), ("-6", "fd09::/64", False)])
-def test_only_ipv4_tells_routes_apart_by_their_type(family, network, permitted) -> None:
+def test_only_ipv4_distinguishes_routes_by_their_type(family, network, permitted) -> None:
     listing = [f"unicast {network} dev v0 metric 5", f"blackhole {network} dev lo metric 5"]
     assert is_permitted(f"ip {family} route delete blackhole {network} table main metric 5", listing) == permitted
 
