@@ -131,7 +131,7 @@ async def test_an_administrator_who_logged_in_after_the_card_is_not_cut_off(host
 SEND_DATAGRAMS = """
 import socket, time
 client = socket.socket(type=socket.SOCK_DGRAM)
-for _ in range(600):
+while True:
     client.sendto(b"x", ("10.9.0.53", 53))
     time.sleep(0.2)
 """

@@ -98,7 +98,7 @@ async def node(one_host_fleet: Fleet) -> AsyncIterator[LabHost]:
 UDP_SENDER = """
 import socket, time
 s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-for _ in range(3000):
+while True:
     try:
         s.sendto(b"x", ("192.0.2.7", 9))
     except OSError:
@@ -255,7 +255,7 @@ while True:
 LARGE_SEGMENT_CLIENT = """
 import socket, time
 kept = []
-for _ in range(600):
+while True:
     try:
         c = socket.create_connection(("198.51.100.2", 99), timeout=2)
         c.setblocking(False)
@@ -367,7 +367,7 @@ def folded(data):
     return ~(total + (total >> 16)) & 0xffff
 out = socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_RAW)
 target = socket.inet_aton("198.51.100.1")
-for _ in range(20000):
+while True:
     source = socket.inet_aton("203.0.113.%d" % random.randrange(1, 255))
     syn = struct.pack("!HHIIBBHHH", random.randrange(1024, 65535), 80, random.randrange(2**32), 0, 0x50, 2, 8192, 0, 0)
     syn = syn[:16] + struct.pack("!H", folded(source + target + struct.pack("!HH", 6, 20) + syn)) + syn[18:]

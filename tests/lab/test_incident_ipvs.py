@@ -178,7 +178,7 @@ for server in '[fd00:2::2]:7000' '[fd00:2::3]:7000' '[fd00:2::3]:7001'; do
 done
 ipvsadm -a -t '[fd00:9::2]:80' -r '[fd00:2::2]:7000' -m; ipvsadm -a -f 6 -6 -r '[fd00:2::2]:7000' -m -w 0
 """
-IPV6_SERVER = "import socket, time; s = socket.create_server(('::', 7000), family=socket.AF_INET6); time.sleep(300)"
+IPV6_SERVER = "import signal, socket; s = socket.create_server(('::', 7000), family=socket.AF_INET6); signal.pause()"
 REMOVE_IPV6_TABLE = """\
 kill $(cat /run/six.pid); ipvsadm -D -t '[fd00:9::1]:80'; ipvsadm -D -t '[fd00:9::2]:80'; ipvsadm -D -f 6 -6
 for address in fd00:9::1 fd00:2::2 fd00:2::3; do ip address del $address/128 dev lo; done
@@ -394,7 +394,7 @@ STEADY_UDP_CLIENT = """
 import os, socket, sys, time
 s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
 s.bind(("", 21667))
-for _ in range(600):
+while True:
     try:
         s.sendto(b"x", (sys.argv[1], 514))
     except OSError:

@@ -128,7 +128,7 @@ async def test_planned_failover_is_not_a_vrrp_problem(here: LabApp) -> None:
 
 
 async def test_single_failover_and_failback_is_not_flapping(here: LabApp) -> None:
-    await here.fleet.freeze("gw-1", 6)
+    await here.fleet.freeze("gw-1")
     vip = here.fleet.fill("@NET@.230/")
 
     async def backup_has_vip() -> bool:
@@ -137,8 +137,10 @@ async def test_single_failover_and_failback_is_not_flapping(here: LabApp) -> Non
     async def has_failed_back() -> bool:
         return vip in await here.fleet.sh("gw-1", "ip -4 address") and not await backup_has_vip()
 
-    await async_wait_until(backup_has_vip)
-    await here.fleet.thaw("gw-1")
+    try:
+        await async_wait_until(backup_has_vip)
+    finally:
+        await here.fleet.thaw("gw-1")
     await async_wait_until(has_failed_back)
     hosts = await diagnose_vrrp(here)
     assert {item for _, item in list_findings(hosts)} <= {"vrrp-moved"}, "the move is explained, as information"

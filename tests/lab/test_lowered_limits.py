@@ -16,7 +16,7 @@ family = socket.AF_INET6 if ":" in sys.argv[1] else socket.AF_INET
 server, client = socket.socket(family, socket.SOCK_DGRAM), socket.socket(family, socket.SOCK_DGRAM)
 server.bind((sys.argv[1], 0))
 server.settimeout(0.1)
-for _ in range(1200):
+while True:
     client.sendto(bytes(30_000), server.getsockname())
     try:
         server.recv(65_535)

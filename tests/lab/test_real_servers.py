@@ -30,7 +30,7 @@ def stall_redis():
 
 redis = sys.argv[1] == "redis"
 family, address = (socket.AF_INET, ("127.0.0.1", 6379)) if redis else (socket.AF_UNIX, sys.argv[1])
-for _ in range(150):
+while True:
     time.sleep(0.6)
     try:
         # Each worker of php-fpm waits for the request of one client, so the others stay in the queue.

@@ -15,7 +15,7 @@ from tests.lab.session import ALICE, BOB, CAROL, LabSession, open_session
 pytestmark = [pytest.mark.needs("fleet:ipvs"), pytest.mark.asyncio(loop_scope="module")]
 HOST = "lb-1"
 FILL_SOCKETS = """
-import socket, time
+import signal, socket
 server = socket.create_server(("127.0.0.1", 0), backlog=200)
 clients = [socket.create_connection(server.getsockname()) for _ in range(100)]
 for client in clients:
@@ -26,7 +26,7 @@ for client in clients:
     except OSError:
         pass
 open("/run/filled", "w").close()
-time.sleep(300)
+signal.pause()
 """
 
 

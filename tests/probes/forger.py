@@ -22,7 +22,7 @@ def run(*argv):
     subprocess.run(argv, check=True)
 def rename(name):
     libc.prctl(15, name.encode(), 0, 0, 0)
-def start(prepare, *arguments, then=lambda held: time.sleep(90)):
+def start(prepare, *arguments, then=lambda held: time.sleep(1800)):
     "Fork a process that keeps what `prepare` returns, and return its pid when it is ready."
     ready, tell = os.pipe()
     if (pid := os.fork()) == 0:

@@ -35,13 +35,13 @@ def in_new_namespace(name: str, create: Callable[[], None]) -> None:
     unshare_network()
     create()
     os.write(write_fd, b".")
-    time.sleep(60)
+    threading.Event().wait()
     os._exit(0)
 
 
 def repeat(step: Callable[[], object]) -> None:
     def loop() -> None:
-        for _ in range(600):
+        while True:
             step()
             time.sleep(0.1)
 
