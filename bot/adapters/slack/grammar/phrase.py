@@ -12,6 +12,7 @@ A pattern is a sequence of terms:
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from types import MappingProxyType
 
 from bot.adapters.slack.grammar.slots import SLOTS
@@ -27,12 +28,18 @@ _Choice = tuple[int, str, str]
 """One way to read a term: the number of words, and the name and value that they give, if any."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Phrase:
     """A request starts with the pattern `start`. Any of the `parts` may follow, in any order."""
 
     start: str
     parts: Sequence[str] = ()
+
+    @cached_property
+    def keywords(self) -> Sequence[Sequence[str]]:
+        """For each required term of `start`, the words that it can begin with."""
+        terms = (term for term in self.start.split() if not re.search(r"[<=?…]", term))
+        return [re.split(r"(?<=\w)-[^|]*\|?|\|", term) for term in terms]
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,8 +70,7 @@ class PhraseMatcher:
 
     def has_keywords(self, phrase: Phrase) -> bool:
         """Whether the request has a word for each keyword that the phrase requires. This is faster than `match`."""
-        keywords = (term for term in phrase.start.split() if not re.search(r"[<=?…]", term))
-        return all(not self._vocabulary.isdisjoint(re.split(r"(?<=\w)-[^|]*\|?|\|", term)) for term in keywords)
+        return not any(map(self._vocabulary.isdisjoint, phrase.keywords))
 
     def match(self, phrase: Phrase, start: int = 0) -> list[Reading]:
         """Every way to read the phrase from the position `start`, whether or not it reaches the last word."""
