@@ -5,6 +5,7 @@ import shutil
 from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import asynccontextmanager
 from pathlib import Path
+from unittest.mock import patch
 
 from bot.app import App, open_app
 from bot.app.serve import run_bot
@@ -13,6 +14,7 @@ from netdiag_demo.fleet.inventory_files import write_policy, write_yaml
 from netdiag_demo.fleet.replay import RECORDINGS
 from netdiag_demo.slack import LocalSlack
 from tests.fakes.notifications import message_text
+from tests.support.slack_bot import make_fast_queue
 
 
 @asynccontextmanager
@@ -36,9 +38,11 @@ async def serve_recordings(
             {"state": home / "state", "inventory": inventory} | slack_settings, environ={"HOME": str(home)}
         )
         async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
-            tasks.create_task(run_bot(app, stop=stop, ready=ready))
-            async with asyncio.timeout(60):
-                await ready.wait()
+            # At Slack's rate limits, the tests would spend minutes waiting for user lookups and posts.
+            with patch("bot.adapters.slack.session.CallQueue", lambda: make_fast_queue(50)):
+                tasks.create_task(run_bot(app, stop=stop, ready=ready))
+                async with asyncio.timeout(60):
+                    await ready.wait()
             try:
                 yield app, local_slack
             finally:
