@@ -2,6 +2,8 @@
 
 The director is the lab's guest, behind the gate. Its clients and real servers are network namespaces inside the guest,
 whose kernel has SCTP and tunnels. Each case has its own virtual service, with a working spare server.
+
+A case takes about half a minute. A removal, a drain and the host's last check of each are not `slow`.
 """
 
 import asyncio
@@ -24,7 +26,6 @@ from tests.lab.session import ALICE, BOB, LabSession, open_session
 pytestmark = [
     pytest.mark.needs("fleet:ipvs"),
     pytest.mark.asyncio(loop_scope="module"),
-    pytest.mark.slow,
 ]
 
 WORKING, GONE, DROPPING = "10.62.0.2", "10.62.0.99", "10.64.0.9"
@@ -87,6 +88,10 @@ CASES = {
     "hashed": Case("", service_options="-s sh"),
     "failover": Case("", options="-m -w 9", service_options="-s fo"),
 }
+
+
+def mark_slow_except(regular_name: str, cases: dict[str, Case]) -> list[object]:
+    return [pytest.param(name, marks=() if name == regular_name else pytest.mark.slow) for name in cases]
 
 
 @dataclass(frozen=True)
@@ -168,7 +173,7 @@ def without_replan(monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(f"bot.actions.{action}.add_director_role", lambda plan, _director: plan)
 
 
-@pytest.mark.parametrize("name", IN_USE)
+@pytest.mark.parametrize("name", mark_slow_except("udp-nat", IN_USE))
 async def test_a_working_server_is_only_drained(director: Director, name: str) -> None:
     await director.set_up(name)
     before = await director.read_options(name)
@@ -184,7 +189,7 @@ async def test_a_working_server_is_only_drained(director: Director, name: str) -
         assert await director.read_options(name) == before
 
 
-@pytest.mark.parametrize("name", UNUSED)
+@pytest.mark.parametrize("name", mark_slow_except("tcp-closed", UNUSED))
 async def test_a_dead_server_is_removed_although_clients_send_to_it(director: Director, name: str) -> None:
     await director.set_up(name)
     before = await director.read_options(name)
@@ -211,6 +216,7 @@ async def test_a_server_that_recovers_before_the_approval_stays(director: Direct
     assert await director.read_options("revived") == before
 
 
+@pytest.mark.slow
 async def test_a_server_that_has_just_died_is_dead_despite_its_completed_connections(director: Director) -> None:
     await director.start("servers", "killed", [("tcp", WORKING, director.port("killed"), "echo")])
     await director.set_up("killed")
@@ -220,6 +226,7 @@ async def test_a_server_that_has_just_died_is_dead_despite_its_completed_connect
     assert (await director.request("killed")).change.plan.title.startswith("remove")
 
 
+@pytest.mark.slow
 async def test_a_drained_server_stays_while_it_has_persistent_clients(director: Director) -> None:
     await director.set_up("pinned")
     records = [await director.request("pinned", action) for action in ("ipvs.prune", "ipvs.drain")]
@@ -229,6 +236,7 @@ async def test_a_drained_server_stays_while_it_has_persistent_clients(director: 
         await director.request("pinned")
 
 
+@pytest.mark.slow
 async def test_a_drained_udp_server_is_removed_only_if_its_clients_can_move(director: Director) -> None:
     await director.set_up("udp-ipv6")
     assert (await director.apply(await director.request("udp-ipv6"))).state is ChangeState.DONE
@@ -244,6 +252,7 @@ async def test_a_drained_udp_server_is_removed_only_if_its_clients_can_move(dire
         await director.fleet.sh("lb-1", "sysctl -qw net.ipv4.vs.expire_nodest_conn=0")
 
 
+@pytest.mark.slow
 async def test_the_only_working_server_is_not_drained(director: Director) -> None:
     await director.set_up("tcp-direct", spare=False)
     await director.fleet.sh("lb-1", f"ipvsadm -a {director.selector('tcp-direct')} -r {GONE} -g; sleep 2")
@@ -252,6 +261,7 @@ async def test_the_only_working_server_is_not_drained(director: Director) -> Non
 
 
 @pytest.mark.parametrize("name", WITHOUT_EVIDENCE)
+@pytest.mark.slow
 async def test_a_weight_is_no_evidence_that_the_spare_server_works(director: Director, name: str) -> None:
     await director.set_up(name)
     with pytest.raises(NotProposed, match=f"{CASES[name].says}.* no other real server .* is answering"):
@@ -259,6 +269,7 @@ async def test_a_weight_is_no_evidence_that_the_spare_server_works(director: Dir
 
 
 @pytest.mark.parametrize("name", ["tcp-nat", "tcp-closed"])
+@pytest.mark.slow
 async def test_a_drain_never_removes_the_server_and_is_rolled_back_in_an_outage(director: Director, name: str) -> None:
     await director.set_up(name)
     before = await director.read_options(name)
@@ -286,6 +297,7 @@ async def test_a_drain_stops_if_the_spare_server_has_died_since_the_card(directo
 
 
 @pytest.mark.parametrize(("action", "protocol"), [("ipvs.drain", "tcp"), ("ipvs.prune", "tcp"), ("ipvs.prune", "udp")])
+@pytest.mark.slow
 async def test_a_rollback_tests_the_server_for_its_card_and_before_it_runs(
     director: Director, action: str, protocol: str
 ) -> None:
@@ -306,6 +318,7 @@ async def test_a_rollback_tests_the_server_for_its_card_and_before_it_runs(
     assert "is down (its port is closed)" in (await service.revert(change.id, AccountStatus(ALICE))).change.plan.impact
 
 
+@pytest.mark.slow
 async def test_a_drain_is_stale_after_the_vip_has_moved(director: Director) -> None:
     await director.set_up("tcp-idle")
     on_active = await director.request("tcp-idle", "ipvs.drain")
@@ -320,6 +333,7 @@ async def test_a_drain_is_stale_after_the_vip_has_moved(director: Director) -> N
     assert " -w 1" in await director.read_options("tcp-idle")
 
 
+@pytest.mark.slow
 async def test_a_standby_may_keep_the_vip_on_lo(director: Director) -> None:
     await director.set_up("tcp-idle")
     await director.fleet.sh("lb-1", "echo 1 >/proc/sys/net/ipv4/conf/all/arp_ignore")
@@ -335,6 +349,7 @@ async def test_a_standby_may_keep_the_vip_on_lo(director: Director) -> None:
     assert "is the active director" in record.reason
 
 
+@pytest.mark.slow
 async def test_a_director_that_forwards_without_a_local_vip_is_not_on_standby(director: Director) -> None:
     route = "local 10.60.0.1 dev lo table main"
     await director.fleet.sh("lb-1", f"ip address del 10.60.0.1/32 dev lo; ip route add {route}")
@@ -346,6 +361,7 @@ async def test_a_director_that_forwards_without_a_local_vip_is_not_on_standby(di
         await director.fleet.sh("lb-1", f"ip route del {route}; ip address add 10.60.0.1/32 dev lo")
 
 
+@pytest.mark.slow
 async def test_a_drain_is_rolled_back_if_the_spare_server_fails_its_first_clients(director: Director) -> None:
     """The standby answers the director, but has no route back to the clients."""
     await director.set_up("failover")
@@ -363,6 +379,7 @@ async def test_a_drain_is_rolled_back_if_the_spare_server_fails_its_first_client
     assert await director.read_options("failover") == before
 
 
+@pytest.mark.slow
 async def test_source_hashing_allows_a_drain_only_with_its_fallback(director: Director) -> None:
     await director.set_up("hashed")
     selector = director.selector("hashed")
@@ -382,6 +399,7 @@ async def test_source_hashing_allows_a_drain_only_with_its_fallback(director: Di
 
 
 @pytest.mark.needs("dnsmasq")
+@pytest.mark.slow
 async def test_a_dns_server_without_clients_is_seen_answering(director: Director) -> None:
     start = """\
 set -e
@@ -396,6 +414,7 @@ ip netns exec servers dnsmasq --conf-file=/dev/null --no-resolv --pid-file --bin
 
 
 @pytest.mark.needs("keepalived")
+@pytest.mark.slow
 async def test_the_card_names_a_keepalived_whose_configuration_is_unreadable(director: Director) -> None:
     await director.set_up("tcp-closed")
     start = """\
