@@ -1,4 +1,4 @@
-"""Fixtures `ipvs_lab`, `vrrp_lab`, `queue_lab`, …: a fleet with one part, shared by all tests of a module."""
+"""Fixtures `ipvs_lab`, `queue_lab`, …: a fleet with one part, shared by all tests of a module."""
 
 from collections.abc import AsyncIterator, Sequence
 
@@ -53,7 +53,6 @@ def make_lab_fixture(part: str):
 
 
 ipvs_lab = make_lab_fixture("ipvs")
-vrrp_lab = make_lab_fixture("vrrp")
 queue_lab = make_lab_fixture("queue")
 memory_lab = make_lab_fixture("memory")
 kernel_lab = make_lab_fixture("kernel")
@@ -63,6 +62,6 @@ kernel_lab = make_lab_fixture("kernel")
 async def healed(request: pytest.FixtureRequest) -> AsyncIterator[None]:
     """Remove all faults after a test."""
     yield
-    for name in ("ipvs_lab", "vrrp_lab", "queue_lab", "memory_lab", "kernel_lab"):
+    for name in ("ipvs_lab", "queue_lab", "memory_lab", "kernel_lab"):
         if name in request.fixturenames:
             await heal_all_faults(request.getfixturevalue(name))

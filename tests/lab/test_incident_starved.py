@@ -150,18 +150,6 @@ async def find_report_with_proposal(lab: LabApp) -> HostReport | None:
 
 
 @module_event_loop
-async def test_stalled_machine_gets_no_priority_fix(here: LabApp) -> None:
-    await faults.inject_fault(here.fleet, "vrrp-stalls")
-    hosts = await wait_for_findings(here, ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping"))
-    flapping_finding = find_finding(hosts, "gw-1", "vrrp-flapping")
-    assert flapping_finding
-    assert flapping_finding["evidence"]["cause"] == "stall"
-    assert "a higher priority would not help" in flapping_finding["cause"]
-    assert ("gw-1", "vrrp-starved") not in list_findings(hosts)
-    assert not hosts["gw-1"]["proposals"]
-
-
-@module_event_loop
 async def test_realtime_keepalived_is_not_starved_and_gets_no_proposal(here: LabApp) -> None:
     fleet = here.fleet
     await fleet.sh("gw-1", "chrt --rr --pid 50 $(pgrep -P $(cat /run/keepalived-main.pid) -o)")

@@ -53,6 +53,10 @@ async def test_repeatedly_stalling_master_is_blamed_instead_of_the_network(here:
     assert master_finding
     assert backup_finding
     assert "keepalived on this host stalled" in master_finding["cause"]
+    assert master_finding["evidence"]["cause"] == "stall"
+    assert "a higher priority would not help" in master_finding["cause"]
+    assert ("gw-1", "vrrp-starved") not in list_findings(hosts)
+    assert not hosts["gw-1"]["proposals"]
     assert master_finding["scope"]["instance"] == "VI_1"
     assert master_finding["evidence"]["longest_stall_seconds"] > 1
     assert ("gw-1", "vrrp-adverts-late") not in list_findings(hosts)
@@ -88,8 +92,8 @@ async def test_lost_adverts_are_attributed_to_the_network(here: LabApp) -> None:
     assert late_finding["evidence"]["sender_read"] == ["gw-1"]
     assert late_finding["evidence"]["sender_stalled"] == []
     assert "lost in transit" in late_finding["cause"]
-    await faults.heal_fault(here.fleet, "vrrp-adverts-lost")
-    await wait_for_recovery(here)
+    log = await here.fleet.sh("gw-2", "cat /var/log/syslog")
+    assert "advertisement timeout" not in log, "the packaged options do not include --log-detail"
 
 
 @pytest.mark.incident
