@@ -1,16 +1,24 @@
 # Common tasks. `make` without a target lists them: first those marked `##`, then those marked `#:`.
 .DEFAULT_GOAL := help
-.PHONY: help demo test test-system lint docs venv quiet-lint quick-tests lint-system system-tests coverage test-python \
-	release-check slow machines containers kubernetes chaos accuracy bench image year pictures lock clean
+.PHONY: help demo test test-system lint docs venv quiet-lint quick-tests lint-system system-tests lab-tests quiet-lab-tests \
+	coverage test-python release-check slow machines containers kubernetes chaos accuracy bench image year pictures lock clean
 
 BUILD_SITE = NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --strict
 AS_ROOT = exec .ci/as-root
-# More workers than a small machine has cores, because many tests wait for hosts.
-WORKERS = 6
+TEST_PYTHON = .venv/bin/python
+# Each target has its own table of durations; see tests/durations.py. tests/needs.py defines the markers.
+PYTEST = $(TEST_PYTHON) -m pytest --phase=$@ $(COVERAGE_OPTIONS)
 # One for each core, because each worker first collects all tests.
 QUICK_WORKERS = auto --maxprocesses 8
-# tests/needs.py defines the markers.
-QUICK_AND_SYSTEM_TESTS = -m pytest -m "not slow" -n $(WORKERS)
+# More workers than a small machine has cores, because many tests wait for a timeout or a sampling window.
+WORKERS = 4
+# At most one lab for each core: a host that gets no CPU time looks faulty.
+LAB_WORKERS = auto --maxprocesses 8
+# Labs mostly wait, so the other system tests run meanwhile. With PHASES_AT_ONCE=1, the labs have the machine.
+PHASES_AT_ONCE = 2
+# pytest exits with 5 if it has no tests, as when ARGS selects only those of another phase.
+ALLOW_EMPTY = $(if $(filter-out --%,$(ARGS)),|| [ $$? = 5 ])
+ALL_PHASES = --no-print-directory -k quick-tests system-tests lab-tests TEST_PYTHON=.venvs/$(VERSION)/bin/python
 # Tests start netdiag hundreds of times, and each start would compile it again.
 unexport PYTHONDONTWRITEBYTECODE
 
@@ -32,7 +40,8 @@ test:  ## run the linters and the quick tests; needs only Python
 
 test-system:  ## run the remaining tests; needs root, and installs Debian packages
 	@.ci/setup system
-	@$(MAKE) --no-print-directory lint-system system-tests
+	@.ci/as-root true  # sudo asks for a password before the phases start
+	@$(MAKE) --no-print-directory -k -j $(PHASES_AT_ONCE) quiet-lab-tests lint-system system-tests
 
 lint:  ## check style, types and import layers
 	@.ci/setup test
@@ -53,11 +62,22 @@ docs:  ## regenerate the reference pages and build the manual into build/site
 quiet-lint:  # runs alongside the tests, and prints its output when it finishes
 	@$(MAKE) --no-print-directory -O lint
 
+quiet-lab-tests:
+	@$(MAKE) --no-print-directory -O lab-tests
+
 quick-tests:
-	.venv/bin/python -m pytest -m "not system and not slow" -n $(QUICK_WORKERS) $(ARGS)
+	$(PYTEST) -m "not system and not slow" -n $(QUICK_WORKERS) $(ARGS) $(ALLOW_EMPTY)
 
 system-tests:
-	$(AS_ROOT) .venv/bin/python -m pytest -m "system and not slow" -n $(WORKERS) $(ARGS)
+	nice -n 4 .ci/as-root $(PYTEST) -m "system and not lab and not slow" -n $(WORKERS) $(ARGS) $(ALLOW_EMPTY)
+
+lab-tests:
+	.ci/as-root $(PYTEST) -m "lab and not slow" -n $(LAB_WORKERS) $(ARGS) $(ALLOW_EMPTY)
+
+# If root created the directory, the user could not write to it.
+system-tests lab-tests slow machines containers kubernetes: | build/durations
+build/durations:
+	@mkdir -p $@
 
 venv:  #: install netdiag into .venv (.venv/bin/netdiag)
 	@.ci/setup run
@@ -70,11 +90,14 @@ lint-system:  #: run shellcheck, and check the manual's links
 coverage: VERSION = 3.14
 coverage:  #: run the quick and system tests on Python 3.14, and report branch coverage
 	@.ci/setup system $(VERSION)
-	$(AS_ROOT) .venvs/$(VERSION)/bin/python $(QUICK_AND_SYSTEM_TESTS) --cov --cov-report=term --cov-report=html $(ARGS)
+	.venvs/$(VERSION)/bin/coverage erase
+	@$(MAKE) $(ALL_PHASES) COVERAGE_OPTIONS='--cov --cov-append --cov-report='
+	.venvs/$(VERSION)/bin/coverage html
+	.venvs/$(VERSION)/bin/coverage report
 
 test-python:  #: run the quick and system tests on another Python, such as VERSION=3.14
 	@.ci/setup system $(or $(VERSION),$(error name a Python version, as in VERSION=3.14))
-	$(AS_ROOT) .venvs/$(VERSION)/bin/python $(QUICK_AND_SYSTEM_TESTS) $(ARGS)
+	@$(MAKE) $(ALL_PHASES)
 
 release-check:  #: run every kind of test, and summarize passes, failures and skips; ARGS selects parts
 	@.ci/setup system
@@ -82,19 +105,19 @@ release-check:  #: run every kind of test, and summarize passes, failures and sk
 
 slow:  #: run the long tests: limits at full size, and more live faults
 	@.ci/setup system
-	@$(AS_ROOT) .venv/bin/python -m pytest -m slow --timeout 1800 $(ARGS)
+	@$(AS_ROOT) $(PYTEST) -m slow --timeout 1800 $(ARGS)
 
 machines:  #: test against real servers on booted Debian 12 and 13
 	@.ci/setup machines
-	@$(AS_ROOT) .venv/bin/python -m pytest tests/machines --timeout 1800 $(ARGS)
+	@$(AS_ROOT) $(PYTEST) tests/machines --timeout 1800 $(ARGS)
 
 containers:  #: test against real Docker and Podman, rootful and rootless
 	@.ci/setup containers
-	@$(AS_ROOT) .venv/bin/python -m pytest tests/containers --timeout 1800 $(ARGS)
+	@$(AS_ROOT) $(PYTEST) tests/containers --timeout 1800 $(ARGS)
 
 kubernetes:  #: test against a real Kubernetes cluster; needs micromamba
 	@.ci/setup kubernetes
-	@$(AS_ROOT) .venv/bin/python -m pytest tests/kubernetes --timeout 1800 $(ARGS)
+	@$(AS_ROOT) $(PYTEST) tests/kubernetes --timeout 1800 $(ARGS)
 
 chaos:  #: inject faults into changes, run them in random order, and check Slack after random events; SEED=N repeats a run
 	@.ci/setup system

@@ -1,9 +1,7 @@
-"""Settings and fixtures for all tests: time limits, the order of files, isolation of workers, and a browser."""
+"""Settings and fixtures for all tests: time limits, isolation of workers, and a browser."""
 
-import contextlib
 import ctypes
 import fcntl
-import functools
 import gc
 import logging
 import os
@@ -32,6 +30,9 @@ from netdiag_demo.slack import local as local_slack
 from tests.fakes.permissions import is_public
 from tests.needs import find_browser
 from tests.support.installation import install_netdiag
+
+# As in the netdiag command. With the default, a fifth of the collection is spent in the garbage collector.
+gc.set_threshold(50_000)
 
 # A slow example on a busy machine is not a failure. Each run tries the same examples; `HYPOTHESIS_PROFILE=thorough`
 # tries many others.
@@ -80,36 +81,9 @@ program.RUN_VISIT = program.RUN_VISIT.replace("renice -n 19", "renice -n 0")
 local_slack.DEFAULT_TIMING = DeliveryTiming(ack=30, trigger=30)
 accept.STORE_WAIT_SECONDS = 20.0
 
-IO_BOUND_TESTS = (
-    ("lab/", "machines/"),
-    (
-        "e2e/", "demo/", "engine/path/", "adapters/ssh/", "adapters/http/test_restart.py", "cli/test_sweep.py",
-        "adapters/store/test_processes.py", "core/visit/test_visit.py", "core/change/test_host_program",
-        "actions/test_on_real_kernels.py", "probes/test_resolver.py", "accuracy/",
-    ),
-)  # fmt: skip
-"""Tests that mostly wait: for guest kernels, and for other hosts or a timeout."""
-SLOWEST_FILES = (
-    "command_table", "incident_ipvs", "month", "lifecycle", "untrusted_text", "common_faults", "incident_vrrp",
-    "incident_starved", "demo_tour", "rollback_guarantees", "incident_memory", "visit", "fleet", "visit_guarantees",
-    "host_program", "openssh", "flows", "terminal", "incident_accept", "kernel", "demo", "story", "year", "history",
-    "url_credentials", "name_collisions", "live", "sweeps", "host_program_crash", "host_program_persistence",
-)  # fmt: skip
-"""The slowest files, in order. They start first, because one that starts late would run alone at the end."""
 CLONE_NEWNET = 0x40000000
 SIOCSIFFLAGS = 0x8914
 IFF_UP = 1
-
-
-@functools.cache
-def _is_io_bound(path: Path, prefixes: tuple[str, ...]) -> bool:
-    return path.relative_to(Path(__file__).parent).as_posix().startswith(prefixes)
-
-
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Start with the longest files."""
-    ranks = {f"test_{name}": rank for rank, name in enumerate(SLOWEST_FILES)}
-    items.sort(key=lambda item: ranks.get(item.path.stem, len(ranks)))
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -126,18 +100,6 @@ def _bring_up_loopback() -> None:
     """A minimal Debian has no `ip`."""
     with socket.socket() as any_socket:
         fcntl.ioctl(any_socket, SIOCSIFFLAGS, struct.pack("16sH22x", b"lo", IFF_UP))
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_setup(item: pytest.Item) -> None:
-    """Give CPU priority to tests that wait for hosts: their clients must keep up, and running hosts use CPU time.
-
-    The difference is small, so that other tests still make progress.
-    """
-    if os.geteuid() == 0:  # only root can raise its priority again
-        waits_for_kernels, waits_for_hosts = (_is_io_bound(item.path, prefixes) for prefixes in IO_BOUND_TESTS)
-        with contextlib.suppress(PermissionError):  # a container may forbid negative values
-            os.setpriority(os.PRIO_PROCESS, 0, -2 if waits_for_kernels else 0 if waits_for_hosts else 2)
 
 
 def pytest_collection_finish() -> None:

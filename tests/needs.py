@@ -28,6 +28,7 @@ MARKERS = (
     "exhaustive(quick=0): a long property test or simulation, or one check of very many cases",
     "integration(quick=0): starts further interpreters or a whole bot",
     "system: added to tests with one of the above; run by `make test-system` instead of `make test`",
+    "lab: added to tests that need a fleet; `make test-system` runs them as a separate phase, one file for each core",
     "slow: takes long, or needs a machine that is not busy; run by `make slow` only",
 )
 SYSTEM_PATH = "/usr/local/sbin:/usr/sbin:/sbin"
@@ -113,8 +114,10 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         if item.path.parent.name == "slow":
             item.add_marker("slow")
-        if list_needs(item):
+        if needs := list_needs(item):
             item.add_marker("system")
+            if any(need.partition(":")[0] == "fleet" for need in needs):
+                item.add_marker("lab")
         elif marker := item.get_closest_marker("exhaustive") or item.get_closest_marker("integration"):
             # All cases of a function share its marker, as do the tests of a module with `pytestmark`.
             key = (item.path, id(marker))

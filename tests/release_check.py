@@ -22,6 +22,8 @@ ROOT = Path(__file__).parents[1]
 LOGS = ROOT / "build" / "release-check"
 LONG_TARGETS = ("slow", "machines", "containers", "kubernetes", "accuracy", "chaos", "image", "year")
 
+PHASE_START = " -m pytest --phase="
+"""A part of the command that make prints."""
 PYTEST_TOTALS = re.compile(r"^(?:=+ )?(\d+ [a-z]+(?:, \d+ [a-z]+)*) in [\d.]+s", re.MULTILINE)
 PYTEST_DETAILS = re.compile(r"^(?:FAILED|ERROR|SKIPPED|XFAIL) \S.*", re.MULTILINE)
 COVERAGE_TOTAL = re.compile(r"^TOTAL .* ([\d.]+%)$", re.MULTILINE)
@@ -45,9 +47,9 @@ class PartResult:
 
     @property
     def test_totals(self) -> str | None:
-        """pytest's totals, such as "3 passed, 1 skipped". Earlier matches are the captured output of a test."""
-        matches = PYTEST_TOTALS.findall(self.output)
-        return matches[-1] if matches else None
+        """The totals of each phase, such as "3 passed, 1 skipped". Its earlier matches are a test's captured output."""
+        matches_by_phase = map(PYTEST_TOTALS.findall, self.output.split(PHASE_START))
+        return "; ".join(matches[-1] for matches in matches_by_phase if matches) or None
 
     @property
     def outcome(self) -> Outcome:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.release_check import ROOT, list_parts, run_parts
+from tests.release_check import ROOT, PartResult, list_parts, run_parts
 
 EXAMPLE_TESTS = """
 import pytest
@@ -39,6 +39,12 @@ def test_parts_after_a_failure_run_and_the_summary_lists_failures_and_skips(
 @pytest.mark.parametrize(("output", "status"), [("healthy", 0), ("skipped: needs buildah", 1)])
 def test_the_check_passes_only_if_no_part_was_skipped(tmp_path: Path, output: str, status: int) -> None:
     assert run_parts({"image": ["echo", output]}, tmp_path) == status
+
+
+def test_the_totals_include_every_phase() -> None:
+    commands = subprocess.check_output(["make", "--dry-run", "test-python", "VERSION=3.14"], cwd=ROOT, text=True)
+    output = "".join(f"{line}\n== 2 passed in 1.0s ==\n" for line in commands.splitlines() if "pytest" in line)
+    assert PartResult("python3.14", 0, output, 3).test_totals == "2 passed; 2 passed; 2 passed"
 
 
 def test_every_part_is_a_make_target() -> None:

@@ -7,7 +7,7 @@ import pytest
 from tests.adapters.store.databases import cluster
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def postgresql() -> Iterator[str]:
     """The URL of a server."""
     with cluster() as url:

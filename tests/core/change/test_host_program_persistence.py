@@ -147,7 +147,7 @@ def test_unfinished_irreversible_step_is_in_progress_rather_than_failed(host: Fi
     """The work that it requested (a systemd job) continues without it."""
     shorten_timeouts(host, linger=0)
     release_file = host.root / "go"
-    job = f"(until [ -e {release_file} ]; do sleep 0.05; done; echo new >{host.value}) >/dev/null 2>&1 & sleep 60"
+    job = f"(until [ -e {release_file} ]; do sleep 0.05; done; echo new >{host.value}) >/dev/null 2>&1 & wait"
     change = host.change(host.plan(steps=(("setsid", "sh", "-c", job),), inverse=()))
     assert host.apply(change) == InProgress(1)
     assert "still running" in str(inquire_outcome(host, change)), "the old value proves nothing yet"
