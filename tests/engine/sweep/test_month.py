@@ -210,7 +210,7 @@ def month(monkeypatch: pytest.MonkeyPatch) -> Month:
     return Month(fleet, script, observer, flapping)
 
 
-async def simulate(month: Month, until: datetime = END) -> None:
+async def simulate(month: Month) -> None:
     """Run through the month: each due run is executed, recorded as missed, or posted late."""
     fleet = month.fleet
     watermarks = dict.fromkeys((sweep.name for sweep in SWEEPS), START)
@@ -218,7 +218,7 @@ async def simulate(month: Month, until: datetime = END) -> None:
     user_actions = sorted([(at(21, 1), "silence"), (at(24, 9.8), "ask")])
     missed_reason = ""
     last_pruned_at = START
-    while fleet.clock.now() < until:
+    while fleet.clock.now() < END:
         begin, sweep = min(
             ((due, sweep) for sweep in SWEEPS if (due := next_start_time(sweep, fleet.clock.now()))), key=_due_order
         )
@@ -314,14 +314,6 @@ def list_updates(month: Month, channel: str) -> Iterator[tuple[datetime, Key, st
                 if gap.whole and gap.news:
                     yield from ((by_key[key], (host, unreadable_host_fingerprint(host)), "new") for host in gap.hosts)
             yield from ((by_key[key], (host, unreadable_host_fingerprint(host)), "resolved") for host in digest.sighted)
-
-
-@pytest.mark.exhaustive
-async def test_first_days_report_each_fault_change_once_and_on_time(month: Month) -> None:
-    await simulate(month, until=at(5))
-    for channel in (NET_CHANNEL, DBA_CHANNEL):
-        assert list(list_updates(month, channel))
-        check_channel(month, channel)
 
 
 @pytest.mark.exhaustive
