@@ -11,8 +11,11 @@ from threading import get_native_id
 
 import pytest
 
+from bot.actions._common import check_in_namespace
 from bot.adapters.ssh.installer import MAX_PER_HOUR
 from bot.core.change.change import Change
+from bot.core.change.command import IDENTITY_CHECKS
+from bot.core.gate.table import command_id
 from tests.core.gate.requests import check, write_record
 from tests.fakes.gate import GateHost, frame
 from tests.shells import EACH_SYSTEM
@@ -355,6 +358,35 @@ def test_a_rollback_may_leave_the_limits_only_for_the_earlier_value(
     change = set_sysctl()
     add_to_ledger(gate, change, state)
     assert gate.send(make_apply_request(revert(change)).replace(old, new)).status == (0 if allowed else 77)
+
+
+@pytest.mark.parametrize(
+    ("kind", "expectation", "allowed"),
+    [
+        ("pre", "equals|net:[5]", True),
+        ("pre", "equals|net:[6]", False),
+        ("pre", "differs|net:[5]", False),
+        ("post", "equals|net:[5]", False),
+    ],
+)
+def test_a_rollback_through_another_process_must_first_prove_its_namespace(
+    gate: GateHost, kind: str, expectation: str, allowed: bool
+) -> None:
+    gate.allow("allow read", f"allow sysctl.set anywhere {KEY} 4096")
+    change = set_sysctl(pid="7")
+    checks = (check_in_namespace("7", "5", "shop"), *change.plan.precondition)
+    add_to_ledger(
+        gate, change.model_copy(update={"plan": change.plan.model_copy(update={"precondition": checks})}), "confirmed"
+    )
+    request = make_apply_request(revert(change)).replace("|7|", "|8|")
+    answer = gate.send(f"{request}\t{kind}|{command_id('read', IDENTITY_CHECKS[0])}|0|8|{expectation}")
+    assert answer.status == (0 if allowed else 77)
+    assert (b"/proc/8/ns/net=net:[5]" in answer.stdout) == allowed
+
+
+def test_a_forbidden_read_is_not_hidden_by_an_allowed_one(gate: GateHost) -> None:
+    forbidden = write_record("pre", "sysctl.set", "sysctl -n", key="net.ipv4.ip_forward") + "|equals|1"
+    assert "ip_forward`" in check(gate, forbidden, *VALID_REQUEST.split("\t")[1:])
 
 
 def test_a_rollback_value_that_was_only_allowed_is_not_proven(gate: GateHost) -> None:
