@@ -46,9 +46,12 @@ def inspect(config, state):
         network_mode = "container:" + namespace_owner
     else:
         network_mode = config.get("networkMode", "host")
+    command = config.get("spec", {}).get("process", {}).get("args") or [""]
     return {
         "Id": config["id"],
         "Name": config["name"],
+        "Path": command[0],
+        "Args": command[1:],
         "State": {
             "Running": status == "running",
             "Paused": status == "paused",
