@@ -172,3 +172,9 @@ def test_an_mtu_is_not_lowered_if_a_rollback_could_not_restore_the_stacked_inter
     assert decide(LOWER_MTU, pod_links=stack_link("net1", "if2")) == "medium risk"
     vlans = {key: value for number in range(41) for key, value in stack_link(f"v{number}", "eth2").items()}
     assert "can restore 40" in decide(LOWER_MTU, config=CONFIG | {"link": CONFIG["link"] | vlans})
+
+
+@pytest.mark.parametrize("request_", ["route.add to=fd00::9 dev=eth2", "rule.add priority=5 to=fd00::9 type=prohibit"])
+def test_an_ipv6_session_is_protected_too(request_) -> None:
+    config = CONFIG | {"ipv6 rule": {"32766": "from all lookup main"}}
+    assert CUTS_NETDIAG in decide(request_, config=config, way_in={"peer": "fd00::9"})

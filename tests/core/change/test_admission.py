@@ -163,3 +163,9 @@ def test_a_request_for_another_value_leaves_the_first_request_open() -> None:
 def test_a_repeated_request_replaces_one_that_can_no_longer_run() -> None:
     admission = admit(make_pending_record(build_change(reason="INC-42")), reason="INC-42", plan=DRIFTED_PLAN)
     assert admission.transitions[0].record.state is ChangeState.REPLACED
+
+
+@pytest.mark.parametrize("fields", [{"fingerprint": "f2"}, {"playbook_revision": "r2"}, {"reason": "INC-1"}], ids=str)
+def test_an_approval_covers_a_similar_size_only_for_the_same_finding(fields: dict[str, Any]) -> None:
+    similar = {"with": {**build_change().with_, "value": "8192"}}
+    assert admit(approve(make_pending_record()), **similar, **fields).record.change.id == "c0ffee02"

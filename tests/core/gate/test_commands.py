@@ -59,6 +59,22 @@ def list_command_ids(path: Path) -> tuple[str, ...]:
     return tuple(re.findall(r"\t\w+\|([^|]+)", format_change_request("check", plan_case(path), CATALOG)))
 
 
+def follow_suggested_rules(gate: GateHost, path: Path) -> None:
+    change = plan_case(path)
+    rules = ["allow read"]
+    gate.allow(*rules)
+    while refusal := gate.send(format_change_request("check", change, CATALOG)).refusal:
+        rule = re.search(rf"`(allow {change.action} .*)`", refusal)
+        assert rule, (path.name, refusal)
+        assert rule[1] not in rules, path.name
+        rules.append(rule[1])
+        gate.allow(*rules)
+    assert len(rules) > 1, f"{path.name} is allowed on a read-only host"
+    entry = compare_with_root_mode(gate, change)
+    if change.plan.inverse:
+        compare_rollback_with_root_mode(gate, change, entry)
+
+
 @pytest.mark.exhaustive(quick=2)
 @pytest.mark.parametrize("action", sorted(CATALOG.keys() - {"script.run"}))  # it has declarations instead of rules
 def test_the_suggested_rules_allow_a_plan_and_its_revert(gate: GateHost, action: str) -> None:
@@ -67,19 +83,12 @@ def test_the_suggested_rules_allow_a_plan_and_its_revert(gate: GateHost, action:
     if "dash" not in gate.root.joinpath("bin/sh").resolve().name:  # the slower awks get one case of each shape
         paths = list({frozenset(list_command_ids(path)): path for path in paths}.values())
     for path in paths:
-        change = plan_case(path)
-        rules = ["allow read"]
-        gate.allow(*rules)
-        while refusal := gate.send(format_change_request("check", change, CATALOG)).refusal:
-            rule = re.search(rf"`(allow {action} .*)`", refusal)
-            assert rule, (path.name, refusal)
-            assert rule[1] not in rules, path.name
-            rules.append(rule[1])
-            gate.allow(*rules)
-        assert len(rules) > 1, f"{path.name} is allowed on a read-only host"
-        entry = compare_with_root_mode(gate, change)
-        if change.plan.inverse:
-            compare_rollback_with_root_mode(gate, change, entry)
+        follow_suggested_rules(gate, path)
+
+
+@pytest.mark.parametrize("action", sorted(CATALOG.keys() - {"script.run"}))
+def test_every_action_needs_a_rule(gate: GateHost, action: str) -> None:
+    follow_suggested_rules(gate, next(path for path in CASES_WITH_PLAN if path.parent.name == action))
 
 
 def test_every_action_has_a_gate_test_on_a_booted_machine() -> None:

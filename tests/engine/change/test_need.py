@@ -7,6 +7,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from bot.adapters.files.playbooks.load import read_playbook
 from bot.core.change.approval import ChangeState
 from bot.core.change.change_request import DirectChangeRequest
 from bot.core.diagnosis.fix_need import judge_need
@@ -25,7 +26,15 @@ from bot.engine.ports import value_kinds
 from tests.engine.change.seeded import seed
 from tests.engine.change.service_host import SHOP, RestartHarness
 from tests.fakes.approval import ALICE, BOB, build_change, make_slack_account
-from tests.fakes.changes import CONNECTION_FAILURE, NODE, PLAYBOOK, REQUESTER, ChangeHarness, load_values_playbook
+from tests.fakes.changes import (
+    CONNECTION_FAILURE,
+    NODE,
+    PLAYBOOK,
+    REQUESTER,
+    VALUES_PROBE,
+    ChangeHarness,
+    load_values_playbook,
+)
 from tests.fakes.clock import START
 
 INTERMITTENT = f"{PLAYBOOK}    intermittent: true\n"
@@ -342,3 +351,18 @@ async def test_the_cause_is_present_if_only_the_first_sample_shows_it(tmp_path):
     recover(harness)
     harness.visit_result = iter([broken, harness.snapshot()]).__next__
     assert (await check_need(harness.bot(), NODE, record)).cause.name == "PRESENT"
+
+
+@pytest.mark.parametrize(("on_request", "cause"), [(False, "PRESENT"), (True, "GONE")])
+async def test_another_playbook_may_still_call_for_the_fix(tmp_path, on_request, cause):
+    harness = create_harness(tmp_path)
+    record = seed(harness.bot(), build_fix(harness).change)
+    text = (
+        PLAYBOOK.replace("name: values", "name: other")
+        .replace("value-wrong", "unset")
+        .replace("v.served !=", "v.value !=")
+    )
+    other = replace(read_playbook(text, "other.yaml", {"values": VALUES_PROBE}, harness.actions), on_request=on_request)
+    recover(harness)
+    bot = harness.bot(playbooks={"values": harness.playbook, "other": other})
+    assert (await check_need(bot, NODE, record)).cause.name == cause

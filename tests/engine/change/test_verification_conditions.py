@@ -7,9 +7,10 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from bot.core.change.approval import RECHECK_DELAY, ChangeState, Effect
-from bot.core.change.change import Workload
+from bot.core.change.approval import RECHECK_DELAY, ChangeState, Effect, awaits_recheck
+from bot.core.change.change import LaterStep, Workload
 from bot.core.change.readiness import Baseline, explain_outage
+from bot.core.change.sequence import list_steps
 from bot.core.path.answer import PathStatus
 from bot.core.visit.probe import Unknown
 from bot.core.visit.program import list_parameters
@@ -24,7 +25,7 @@ from bot.probes.container_engine.facts import ContainerEngineFacts
 from bot.probes.unit_details import UnitDetails, UnitDetailsFacts
 from tests.engine.change.seeded import FIXED_FIELDS, at, make_bot, seed
 from tests.engine.change.service_host import CLIENT, LISTENING, SHOP, RestartHarness, build_snapshot
-from tests.fakes.approval import build_change
+from tests.fakes.approval import build_change, make_plan
 from tests.fakes.changes import CONNECTION_FAILURE, NODE, PLAYBOOK, ValueFacts, load_values_playbook
 from tests.support.action_cases import make_blank_facts
 
@@ -191,3 +192,29 @@ async def test_a_service_without_listeners_is_watched_for_longer(tmp_path, monke
 async def test_a_service_that_has_started_again_is_not_ready(tmp_path):
     bot, record = await seed_applied_fix(tmp_path, after=[SERVING, build_snapshot(LISTENING, invocation="newer")])
     assert "keeps restarting" in (await verify_effect(bot, record)).effect_note
+
+
+async def test_a_service_that_is_down_is_reported_before_its_path_is_tested(tmp_path):
+    bot, record = await seed_applied_fix(tmp_path, after=[STOPPED], change={"playbook": "path"})
+    assert (await verify_effect(bot, record)).effect is Effect.DOWN
+
+
+async def test_the_last_step_also_waits_for_the_service_of_an_earlier_step(tmp_path):
+    later = LaterStep(change="c2", action="value.set", with_={}, plan=make_plan())
+    bot, first = await seed_applied_fix(tmp_path, after=[STOPPED], change={"later": (later,)})
+    last = seed(bot, list_steps(first.change)[-1], state=ChangeState.DONE)
+    assert (await verify_effect(bot, last)).effect is Effect.DOWN
+
+
+@pytest.mark.parametrize(
+    ("fields", "is_due"),
+    [
+        ({}, True),
+        ({"effect": Effect.DOWN}, True),
+        ({"effect": Effect.PERSISTS}, False),
+        ({"state": ChangeState.REVERTED}, False),
+        ({"measured_at": ""}, False),
+    ],
+)
+def test_only_a_result_that_may_still_change_is_rechecked(fields, is_due):
+    assert awaits_recheck(seed(make_bot(), **FIXED_FIELDS | {"measured_at": at(0)} | fields)) == is_due

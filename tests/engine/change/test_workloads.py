@@ -35,6 +35,13 @@ OUTAGES = {
     "another program has stopped": ([LISTENING, tcp("*:25", "exim[99]")], [LISTENING], None),
     "a random port has moved": ([LISTENING, tcp("*:41234")], [LISTENING, tcp("*:38111")], None),
     "a fixed high port": ([LISTENING, tcp("*:50051")], [LISTENING], "is not listening on :50051, only on :80"),
+    "a fixed port has moved": ([LISTENING], [tcp("*:38111")], "is not listening on :80, only on :38111"),
+    "a random port is now fixed": ([tcp("*:41234")], [LISTENING], "is not listening on :41234, only on :80"),
+    "one of two random ports": (
+        [tcp("*:41234"), tcp("*:38111")],
+        [tcp("*:38111")],
+        "is not listening on :41234, only on :38111",
+    ),
     "a UDP port": ([udp("*:53")], [tcp("*:53")], "is not listening on UDP :53, only on :53"),
     "the socket of a DNS query": ([LISTENING, udp("*:45000")], [LISTENING], None),
     "a Unix socket": ([unix("/run/shop.sock")], [], "is not listening on /run/shop.sock"),
