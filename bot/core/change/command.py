@@ -4,6 +4,7 @@ import re
 import shlex
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import cache
 from typing import Literal
 
 from bot.core.change.change import Argv
@@ -64,7 +65,7 @@ class Command:
 
         # Each word ends with NUL, the one character that an argument cannot contain.
         pattern = ""
-        for word in shlex.split(self.template):
+        for word in split_template(self.template):
             prefix, *placeholder_parts = PLACEHOLDER.split(word)
             word_pattern = re.escape(prefix)
             for keyword, name, suffix in zip(
@@ -80,6 +81,12 @@ class Command:
         if argv_match:
             return [(value or "").replace("\0", ";") for value in argv_match.groupdict().values()]
         return None
+
+
+@cache
+def split_template(template: str) -> tuple[str, ...]:
+    """Templates contain whole scripts, and shlex reads one character at a time."""
+    return tuple(shlex.split(template))
 
 
 def strip_nsenter(argv: Argv) -> Argv:

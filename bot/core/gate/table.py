@@ -1,12 +1,11 @@
 """Generates the gate's table: the type of each probe parameter, and the shape of each command."""
 
 import re
-import shlex
 from collections.abc import Iterable
 from typing import Any
 
 from bot.core.change.action import Action
-from bot.core.change.command import ADDRESS, IDENTITY_CHECKS, NAME, NUMBER, PLACEHOLDER, Command
+from bot.core.change.command import ADDRESS, IDENTITY_CHECKS, NAME, NUMBER, PLACEHOLDER, Command, split_template
 from bot.core.gate.requests import make_digest
 from bot.core.hosts.url import PARENT_SEGMENT, URL_CHARACTERS
 
@@ -69,7 +68,7 @@ def write_table(actions: Iterable[Action[Any]]) -> str:
     rows = [f"parameter\t{name}\t{pattern}" for name, pattern in PARAMETERS.items()]
     commands = [(action.name, command) for action in actions for command in (*IDENTITY_CHECKS, *action.commands)]
     rows += dict.fromkeys(_write_row(*command) for command in commands)
-    abbreviations = {word: _abbreviate(word) for _, command in commands for word in shlex.split(command.template)}
+    abbreviations = {word: _abbreviate(word) for _, command in commands for word in split_template(command.template)}
     for word, abbreviation in abbreviations.items():
         if abbreviation != word:
             rows += [f"script\t{abbreviation}\t{line}" for line in word.split("\n")]
@@ -100,7 +99,7 @@ def _write_row(action: str, command: Command) -> str:
 
 
 def _encode_template(template: str) -> str:
-    return "|".join(_abbreviate(word) for word in shlex.split(template))
+    return "|".join(_abbreviate(word) for word in split_template(template))
 
 
 def _abbreviate(word: str) -> str:
