@@ -31,6 +31,10 @@ def stall_redis():
 redis = sys.argv[1] == "redis"
 family, address = (socket.AF_INET, ("127.0.0.1", 6379)) if redis else (socket.AF_UNIX, sys.argv[1])
 while True:
+    # A unix socket has no counters, so netdiag sees only the clients that are connected when it looks.
+    steady = socket.socket(family)
+    if not redis:
+        steady.connect_ex(address)
     time.sleep(0.6)
     try:
         # Each worker of php-fpm waits for the request of one client, so the others stay in the queue.
@@ -43,7 +47,7 @@ while True:
     begun = [client for client in clients if client.connect_ex(address) in (0, 115)]
     time.sleep(0.4)
     print(len(clients) - len(select.select([], begun, [], 0)[1]), flush=True)
-    for client in clients + held:
+    for client in clients + held + [steady]:
         client.close()
 """
 """Opens 200 connections at once, about once a second, and prints how many of each burst did not connect."""
@@ -111,7 +115,9 @@ async def test_one_approval_ends_the_overflow(here: LabApp, name: str) -> None:
         fix = get_proposal(report, server.finding, "sysctl.set")
         assert fix.commands[-1] == ("service", server.service, "restart")
         record = await here.approve_and_apply(fix)
-        assert (record.state, record.effect, len(record.votes)) == (ChangeState.DONE, Effect.RESOLVED, 1), record
+        assert (record.state, record.effect, len(record.votes)) == (ChangeState.DONE, Effect.RESOLVED, 1), (
+            record.effect_note
+        )
         assert await count_failures(fleet) == 0
     finally:
         await fleet.sh(HOST, f"kill $(cat /run/bursts.id); service {server.service} stop")
