@@ -238,8 +238,10 @@ async def diagnose(scenario: Scenario, slots: asyncio.Semaphore) -> HostReport:
 
 
 @pytest.fixture(scope="module")
-def reports() -> Mapping[str, HostReport]:
-    scenarios = FAULTS | BENIGN_SCENARIOS
+def reports(request: pytest.FixtureRequest) -> Mapping[str, HostReport]:
+    """The reports of the selected cases. They mostly wait, so several run at once."""
+    selected = {item.callspec.params["name"] for item in request.session.items if item.path == request.path}
+    scenarios = {name: scenario for name, scenario in (FAULTS | BENIGN_SCENARIOS).items() if name in selected}
     if not Path("/dev/net/tun").exists():
         scenarios = {name: scenario for name, scenario in scenarios.items() if SLOW_LINK_SETUP[0] not in scenario.steps}
 
