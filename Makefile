@@ -69,7 +69,7 @@ quick-tests:
 	$(PYTEST) -m "not system and not slow" -n $(QUICK_WORKERS) $(ARGS) $(ALLOW_EMPTY)
 
 system-tests:
-	nice -n 4 .ci/as-root $(PYTEST) -m "system and not lab and not slow" -n $(WORKERS) $(ARGS) $(ALLOW_EMPTY)
+	nice -n 2 .ci/as-root $(PYTEST) -m "system and not lab and not slow" -n $(WORKERS) $(ARGS) $(ALLOW_EMPTY)
 
 lab-tests:
 	.ci/as-root $(PYTEST) -m "lab and not slow" -n $(LAB_WORKERS) $(ARGS) $(ALLOW_EMPTY)
