@@ -119,6 +119,12 @@ CHROMIUM_ARGS = [
 ]
 
 
+@pytest.fixture(scope="session", autouse=True)
+def _separate_nested_runs(tmp_path_factory: pytest.TempPathFactory) -> None:
+    """A pytest that a test starts would make our temporary directory private again, while another user needs it."""
+    os.environ["PYTEST_DEBUG_TEMPROOT"] = str(tmp_path_factory.getbasetemp())
+
+
 @pytest.fixture
 def restored_logs() -> Iterator[None]:
     """Restore logging after the test: it was redirected to a stream that is closed then."""
