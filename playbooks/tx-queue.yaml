@@ -224,17 +224,21 @@ findings:
       dropped_share: {value: share, label: Drop rate, unit: share}
       packets_per_second: {value: double(q.packets) / qdisc.seconds, label: Sent, unit: packets/s}
       packets_waiting: {value: q.qlen, label: Queued, unit: packets}
-      limit: {value: q.limit, label: Limit, unit: packets}
+      limit: {value: "q.limit > 0 ? dyn(q.limit) : null", label: Limit, unit: packets}
       discipline: {value: q.kind + " " + q.handle + " " + q.spec, label: Qdisc}
       namespace: {value: q.netns_label, label: Network namespace}
     inspect:
       - {run: "tc -s qdisc show dev {q.device}", netns: q.netns}
     manual_steps:
-      - text: Check whether a shaper (tbf, htb, hfsc, cake) is limiting the rate, and raise the rate if it is too low
+      - when: q.kind == "netem"
+        text: Unless a test is running, remove the netem qdisc
+      - when: q.kind != "netem"
+        text: Check whether a shaper (tbf, htb, hfsc, cake) is limiting the rate, and raise the rate if it is too low
         command: show qdiscs interface={q.device}
         run: tc -s qdisc show dev {q.device}
         netns: q.netns
-      - text: If there is no shaper, the link is saturated. List the sockets with unsent data (Send-Q)
+      - when: q.kind != "netem"
+        text: If there is no shaper, the link is saturated. List the sockets with unsent data (Send-Q)
         command: show connections send_q!=0 not listening
         run: ss -Htuanp exclude listening | sort -nk 4 | tail
         netns: q.netns

@@ -117,6 +117,7 @@ _SENT = re.compile(
     r"\(dropped (?P<drops>\d{1,20}), overlimits (?P<overlimits>\d{1,20}) requeues (?P<requeues>\d{1,20})\)\s*"
 )
 _BACKLOG = re.compile(r"\s*backlog (?P<backlog>\d{1,20}[KMGT]?b) (?P<qlen>\d{1,12})p requeues \d{1,20}\s*")
+_NETEM_LIMIT = re.compile(r"\blimit (\d{1,12})\b")
 _LIMIT = re.compile(r"\blimit (\d{1,12})p\b")
 _DEFAULT_QDISC_LINE = re.compile(r"^default_qdisc ([\w-]{1,32})$", re.MULTILINE)
 _IGNORED_OPTIONS = re.compile(r"^(?: refcnt \d{1,10})?(?: bands \d.*)?")
@@ -218,7 +219,7 @@ def _build_qdisc(
     def delta(key: str) -> int:
         return max(0, parse_number(row[key]) - parse_number(previous[key]))
 
-    limit_match = _LIMIT.search(row["rest"])
+    limit_match = (_NETEM_LIMIT if row["kind"] == "netem" else _LIMIT).search(row["rest"])
     return Qdisc(
         netns=netns,
         netns_label=label,
