@@ -13,5 +13,9 @@ main() {
   [ "$STATE" = confirmed ] || write_state confirmed || refuse_ledger_error
   cancel_rollback
   LASTING && retry "$SETTLE" LASTS
+  # A power cut must not undo what is reported as done. A path that does not exist is skipped.
+  set +f
+  sync_ledger /etc/sysctl.d/zz-netdiag-*.conf /etc/sysctl.d /etc/modules-load.d/zz-netdiag-*.conf /etc/modules-load.d
+  set -f
   answer 0 confirmed
 }

@@ -252,8 +252,8 @@ write_state() {
 # on_state_written STATE STATUS: return STATUS. The gate replaces this function, to log the state.
 on_state_written() { return "$2"; }
 
-# sync_ledger: sync the directories, because a new file can be lost in a power failure until its directory is on disk.
-sync_ledger() { timeout -s KILL 10 sync "$ENTRY" "$LEDGER" >/dev/null 2>&1 9>&-; }
+# sync_ledger [PATH...]: sync its directories and these paths. A new file can be lost until its directory is on disk.
+sync_ledger() { timeout -s KILL 10 sync "$ENTRY" "$LEDGER" "$@" >/dev/null 2>&1 9>&-; }
 
 # create_entry STATE: create the ledger entry, writing its state last. An existing entry is left untouched.
 create_entry() {
