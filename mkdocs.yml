@@ -95,6 +95,7 @@ nav:
       - reference/actions.md
       - reference/safeguards.md
       - reference/verification.md
+      - reference/lost-changes.md
       - reference/audit-events.md
       - reference/playbook-format.md
       - Facts: facts.md

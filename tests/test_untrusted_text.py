@@ -338,11 +338,12 @@ COMMANDS: Sequence[tuple[str, Sequence[str], str]] = (
 """Each command, the names that it must show, and its other format."""
 EXEMPT_COMMANDS = frozenset({
     "approve", "propose", "revert", "changes settle", "silence end", "expected remove",  # print as `deny` and `add` do
+    "changes persist", "changes reapply", "changes dismiss",  # print the plan or title of `changes show`
     "diagnose", "hosts", "rollback",  # the same functions as `run`, `inventory list` and `revert`
     "runbooks",  # needs a host with declarations; it prints `Text` from `sanitize_text`
     "path",  # needs hosts that answer
     "tail",  # needs a live host; tests/engine/show/test_private_reads_live.py has control characters in a log
-    "audit export", "gate script",  # print a file, exact when piped: `terminal.print_file`
+    "audit export", "changes export", "gate script",  # print a file, exact when piped: `terminal.print_file`
     "people add", "people remove",  # print a patch: `terminal.print_file`
     "backup", "restore", "migrate", "settings", "serve", "worker", "demo", "manual", "mcp",  # print no names
     "playbooks docs", "playbooks facts", "playbooks fetch", "playbooks schema", "actions list", "actions show",

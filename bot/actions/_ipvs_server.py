@@ -73,6 +73,10 @@ class ServerEditor:
         return self.usage.objection == Objection.ALONE and is_inconclusive and not self.director.may_hash
 
     @property
+    def saved_at(self) -> str:
+        return self.tests.saved_at if self.tests else ""
+
+    @property
     def options(self) -> Argv:
         """If the options were not read, the precondition fails for a server that has any but the basic ones."""
         if self.usage and self.usage.options:

@@ -125,17 +125,20 @@ def describe_edited_server(server: RealServer, *, is_expected_absent: bool) -> s
     return f"{server.address} has been removed from {server.service}, or its weight or options were changed"
 
 
-def describe_weight_reset(server: RealServer, table: Table) -> str:
+def describe_weight_reset(server: RealServer, table: Table, saved_at: str = "") -> str:
     """What would end a drain without a rollback."""
     if server.configured_at:
         health_check_note = ", or when its health check recovers" if server.health_check_at else ""
-        return f"keepalived restores the weight of {server.configured_at} on restart{health_check_note}."
+        reset = f"keepalived restores the weight of {server.configured_at} on restart{health_check_note}"
+        return f"{reset}. Set `weight 0` there."
+    if saved_at:
+        return f"{saved_at} restores the weight when the table is loaded. Set `-w 0` on that line."
     if table.owner or table.keepalived_unread:
         return f"{table.owner or 'keepalived'} may restore the weight."
     return "A reboot or a reload of the IPVS table ends the drain."
 
 
-def describe_persistence(server: RealServer, table: Table) -> tuple[str, str]:
+def describe_persistence(server: RealServer, table: Table, saved_at: str = "") -> tuple[str, str]:
     """Return a warning if a running program would re-add the server, and how to make the change permanent."""
     if server.configured_at:
         health_check_note = ", or when its health check recovers" if server.health_check_at else ""
@@ -143,6 +146,8 @@ def describe_persistence(server: RealServer, table: Table) -> tuple[str, str]:
             f"keepalived puts it back on restart{health_check_note}",
             f"Delete the real_server block at {server.configured_at}, and reload keepalived.",
         )
+    if saved_at:
+        return "", f"{saved_at} adds the server again when the table is loaded. Delete that line."
     if table.keepalived_unread and table.owner in ("", "keepalived"):
         return "keepalived may put it back (its configuration was not read)", PERSISTENCE_ADVICE["keepalived"]
     if table.owner == "keepalived" and table.keepalived_config_complete:

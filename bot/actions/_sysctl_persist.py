@@ -1,21 +1,28 @@
-"""Plans the file that makes a sysctl persistent, and says what happens at boot to a value that is not."""
+"""Adds to the plan of a sysctl the files that make it persistent."""
 
-import re
 import shlex
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.actions._common import require_facts
-from bot.actions._sysctl_boot import add_drop_in, find_boot_source, find_late_module, find_reload_source
+from bot.actions._sysctl_boot import add_drop_in, find_module_to_load, find_reload_source
+from bot.actions._sysctl_reset import (
+    DROP_IN_PATH,
+    advise_edit,
+    describe_boot_source,
+    describe_kube_proxy_override,
+    find_override,
+)
 from bot.core.change.action import Refused
-from bot.core.change.change import Argv, HostCheck
+from bot.core.change.change import Argv, HostCheck, Plan, Undo
 from bot.core.sysctl_key import find_interface, swap_separators
 from bot.core.visit.snapshot import Snapshot
-from bot.probes.netns import Namespace, NetnsFacts
-from bot.probes.sysctl_boot import SysctlBootFacts
+from bot.probes.sysctl_boot import MODULE_BY_KEY_PREFIX, SysctlBootFacts
 
-DROP_IN_PATH = "/etc/sysctl.d/zz-netdiag-{}.conf"
-"""The name sorts after every numbered file, including 99-sysctl.conf, the usual symlink to /etc/sysctl.conf.
-The slash in the key of a VLAN becomes "@"."""
+MODULE_FILE_PATH = "/etc/modules-load.d/zz-netdiag-{}.conf"
+"""Each key has its own, so that a rollback leaves the module's other keys persistent."""
+BOOT_MODULES = {module: prefix for prefix, module in MODULE_BY_KEY_PREFIX.items()} | {"sctp": "net.sctp."}
+"""The modules that netdiag may have loaded at boot, and the prefix of their keys."""
 
 WRITE_FILE = """[ -e "$1" ] || printf '%s\\n' "$2" >"$1"; [ "$(cat "$1")" = "$2" ]"""
 """sh: writes line $2 to file $1. Fails if somebody else has written the file meanwhile."""
@@ -31,73 +38,121 @@ _COMPARE_NETNS = (
 IN_HOST_NETNS = HostCheck(about="network namespace of the login", argv=("sh", "-c", _COMPARE_NETNS), expect="host")
 """Omits the inode, because a reboot may change it and a persistent change must still be reversible afterwards."""
 
-_SAFE_IN_PODS = re.compile(r"net\.ipv4\.(ip_local_port_range|tcp_(syncookies|fin_timeout|keepalive_\w+|[rw]mem))")
-"""The sysctls that netdiag can set and the kubelet allows by default since Kubernetes 1.32."""
-_KUBE_PROXY_SETTINGS = {
-    "net.netfilter.nf_conntrack_max": "conntrack.maxPerCore or conntrack.min",
-    "net.netfilter.nf_conntrack_tcp_timeout_established": "conntrack.tcpEstablishedTimeout",
-    "net.netfilter.nf_conntrack_tcp_timeout_close_wait": "conntrack.tcpCloseWaitTimeout",
-}
-"""The sysctls that kube-proxy writes at each start by default, and where it takes their values from."""
-
 
 @dataclass(frozen=True, slots=True)
-class DropIn:
-    """The commands and checks for netdiag's file. `caveat` names a line that would still reset the value."""
+class OwnFile:
+    """One of netdiag's files, which have a single line. `old_line` is empty for a new file."""
 
     path: str
-    write: Argv
-    restore: Argv
-    check_before: HostCheck
-    check_after: HostCheck
-    is_new: bool
-    caveat: str
-    keep: str
-    """Why a reboot may reset the value in spite of the file."""
-    readable_write: str = ""
-    readable_restore: str = ""
+    line: str
+    old_line: str = ""
+
+    @property
+    def write(self) -> Argv:
+        if self.old_line:
+            return ("sh", "-c", REPLACE_FILE, "sh", self.path, self.line, self.old_line)
+        return ("sh", "-c", WRITE_FILE, "sh", self.path, self.line)
+
+    @property
+    def restore(self) -> Argv:
+        if self.old_line:
+            return ("sh", "-c", REPLACE_FILE, "sh", self.path, self.old_line, self.line)
+        return ("sh", "-c", REMOVE_FILE, "sh", self.path, self.line)
+
+    def check(self, line: str) -> HostCheck:
+        argv = ("sh", "-c", READ_FILE, "sh", self.path)
+        return HostCheck(
+            about=self.path, argv=argv, expect=line or "absent", if_mismatch=f"{self.path} has been changed"
+        )
+
+    def format_command(self, line: str) -> tuple[str, ...]:
+        return (f"echo {shlex.quote(line)} > {self.path}" if line else f"rm {self.path}",)
 
 
-def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
+def add_persistence(runtime_plan: Plan, key: str, old_and_new: tuple[str, str], snapshot: Snapshot) -> Plan | Refused:
+    old, value = old_and_new
     boot = require_facts(snapshot, "sysctl_boot", SysctlBootFacts)
     if isinstance(boot, Refused):
         return boot
     path = DROP_IN_PATH.format(key.replace("/", "@"))
-    line = f"{key} = {value}"
     if obstacle := _find_obstacle(boot, path, key, value):
         return Refused(f"{key} cannot be made persistent: {obstacle}")
     old_line = next((f"{key} = {file.assignments[0].value}" for file in boot.drop_ins if file.path == path), "")
-    check = HostCheck(
-        about=path,
-        argv=("sh", "-c", READ_FILE, "sh", path),
-        expect=old_line or "absent",
-        if_mismatch=f"{path} has been changed",
+    files = [OwnFile(path, f"{key} = {value}", old_line)]
+    module_path = MODULE_FILE_PATH.format(key.replace("/", "@"))
+    if (module := find_module_to_load(boot, key)) and module_path not in boot.own_module_files:
+        files.append(OwnFile(module_path, module))
+    plan = _plan_only_files(runtime_plan, files) if old == value else _add_files(runtime_plan, files)
+    caveats = [plan.not_fixed]
+    if (source := find_reload_source(add_drop_in(boot, path, key, value), key)) and source.value != value:
+        caveats.append(f"{source} if someone runs `sysctl -p` or `sysctl --system`")
+    keep = describe_kube_proxy_override(key, value, snapshot) or _describe_late_interface(boot, key)
+    return plan.model_copy(update={"not_fixed": "; ".join(filter(None, caveats)), "keep": keep})
+
+
+def reduce_to_files(plan: Plan) -> Plan | None:
+    """The part of an applied plan that is left once something else has changed the value."""
+    if not plan.lasting:
+        return None
+    return _plan_only_files(plan, [OwnFile(*arguments) for _, _, _, _, *arguments in plan.lasting])
+
+
+def _add_files(runtime_plan: Plan, files: Sequence[OwnFile]) -> Plan:
+    """The files are written after the confirmation, so a host that the value cuts off comes back without them."""
+    undo = runtime_plan.undo
+    assert undo is not None
+    undo_fields = {
+        "summary": f"{undo.summary}, and {_describe_restoring(files)}",
+        "readable": (*undo.readable, *(file.format_command(file.old_line) for file in files)),
+    }
+    return runtime_plan.model_copy(
+        update={
+            "precondition": (*runtime_plan.precondition, *(file.check(file.old_line) for file in files)),
+            "inverse": (*runtime_plan.inverse, *(file.restore for file in files)),
+            "lasting": tuple(file.write for file in files),
+            "lasts": tuple(file.check(file.line) for file in files),
+            "readable": (*runtime_plan.readable, *(file.format_command(file.line) for file in files)),
+            "summary": f"{runtime_plan.summary}, also after a reboot ({files[0].path})",
+            "undo": undo.model_copy(update=undo_fields),
+        }
     )
-    reload_source = find_reload_source(boot, key)
-    if reload_source and reload_source.value != value:
-        caveat = f"{reload_source} if someone runs `sysctl -p` or `sysctl --system`"
-    else:
-        caveat = ""
-    write_argv: Argv
-    restore_argv: Argv
-    if old_line:
-        write_argv = ("sh", "-c", REPLACE_FILE, "sh", path, line, old_line)
-        restore_argv = ("sh", "-c", REPLACE_FILE, "sh", path, old_line, line)
-    else:
-        write_argv = ("sh", "-c", WRITE_FILE, "sh", path, line)
-        restore_argv = ("sh", "-c", REMOVE_FILE, "sh", path, line)
-    return DropIn(
-        path=path,
-        write=write_argv,
-        restore=restore_argv,
-        check_before=check,
-        check_after=check.model_copy(update={"expect": line}),
-        is_new=not old_line,
-        keep=_describe_late_interface(boot, key),
-        readable_write=f"echo {shlex.quote(line)} > {path}",
-        readable_restore=f"echo {shlex.quote(old_line)} > {path}" if old_line else f"rm {path}",
-        caveat="; ".join(filter(None, (caveat, _describe_kube_proxy_override(key, snapshot)))),
+
+
+def _plan_only_files(runtime_plan: Plan, files: Sequence[OwnFile]) -> Plan:
+    """The value is already active, usually from an earlier fix, so writing the files is the whole change."""
+    *identity_checks, value_check = runtime_plan.verify
+    drop_in, *module_files = files
+    key, _, value = drop_in.line.partition(" = ")
+    setting = f"{key.rpartition('.')[2]} {value}"
+    value_guard = value_check.model_copy(update={"guard": True})
+    module_note = "".join(f" {file.line} is loaded early at boot, so that the key exists." for file in module_files)
+    return Plan(
+        steps=tuple(file.write for file in files),
+        told=tuple(f"Writes {file.line} to {file.path}." for file in files),
+        readable=tuple(file.format_command(file.line) for file in files),
+        precondition=(*identity_checks, value_guard, *(file.check(file.old_line) for file in files)),
+        inverse=tuple(file.restore for file in files),
+        verify=(*identity_checks, *(file.check(file.line) for file in files)),
+        replan=True,
+        risk=runtime_plan.risk,
+        other_sysctl=runtime_plan.other_sysctl,
+        summary=f"{key} stays {value} after a reboot ({drop_in.path})",
+        title=f"persist {setting}",
+        done=f"{setting} persisted",
+        does=f"The current value survives a reboot.{module_note}",
+        impact="nothing changes until the next reboot",
+        undo=Undo(
+            summary=_describe_restoring(files),
+            title=f"stop persisting {setting}",
+            readable=tuple(file.format_command(file.old_line) for file in files),
+            does="The current value stays active until the next reboot.",
+            impact="the value is reset at the next reboot",
+        ),
     )
+
+
+def _describe_restoring(files: Sequence[OwnFile]) -> str:
+    return " and ".join(f"{file.path} is {'restored' if file.old_line else 'removed'}" for file in files)
 
 
 def _describe_late_interface(boot: SysctlBootFacts, key: str) -> str:
@@ -108,17 +163,6 @@ def _describe_late_interface(boot: SysctlBootFacts, key: str) -> str:
     return f"A reboot still resets it if {interface} is created after sysctl.d is applied."
 
 
-def _describe_kube_proxy_override(key: str, snapshot: Snapshot) -> str:
-    """Empty unless the host runs pods, and kube-proxy would overwrite the value."""
-    netns_facts = snapshot.facts("netns")
-    runs_pods = isinstance(netns_facts, NetnsFacts) and any(
-        namespace.pod for namespace in netns_facts.namespaces.values()
-    )
-    if not runs_pods or key not in _KUBE_PROXY_SETTINGS:
-        return ""
-    return f"kube-proxy can overwrite it at each start, so set {_KUBE_PROXY_SETTINGS[key]} in its configuration"
-
-
 def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> str | None:
     if not boot.writable:
         return "/etc/sysctl.d is missing or read-only"
@@ -127,55 +171,8 @@ def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> st
         assigned_keys = [assignment.key for assignment in netdiag_file.assignments if assignment.value]
         if netdiag_file.lines != 1 or assigned_keys != [swap_separators(key)]:
             return f"{path} has been edited. Set the value there, or remove the file"
-    if module := find_late_module(boot, key):
+    if (module := find_module_to_load(boot, key)) and not (module in BOOT_MODULES and boot.modules_writable):
         return f"it does not exist at boot until {module} is loaded. Add {module} to /etc/modules-load.d first"
-    winning_source = find_boot_source(add_drop_in(boot, path, key, value), key)
-    if winning_source and winning_source.value != value:
-        return f"{winning_source} at boot, and would override {path}. Change that line instead"
+    if source := find_override(boot, key, value):
+        return f"{describe_boot_source(source)}, and would override {path}. {advise_edit(source, key, value)}"
     return None
-
-
-def is_set_at_boot(key: str, value: str, snapshot: Snapshot) -> bool:
-    boot = snapshot.facts("sysctl_boot")
-    source = find_boot_source(boot, key) if isinstance(boot, SysctlBootFacts) else None
-    return source is not None and source.value == value
-
-
-def describe_reset(key: str, value: str, namespace: Namespace, owner: str, snapshot: Snapshot) -> str:
-    """What resets a value that is not persistent. Empty if the host sets the same value at boot."""
-    setting = f"{key}={value}"
-    if namespace.pod and not namespace.host:
-        return _advise_pod(key, value)
-    if not namespace.host:
-        event = "restarts" if namespace.engine else "is replaced"
-        return f"The value is lost when {owner} {event}. {_advise_owner(setting, namespace, owner)}"
-    if kube_proxy_warning := _describe_kube_proxy_override(key, snapshot):
-        return f"{kube_proxy_warning}."
-    return _describe_boot(key, value, snapshot)
-
-
-def _describe_boot(key: str, value: str, snapshot: Snapshot) -> str:
-    boot = snapshot.facts("sysctl_boot")
-    if not isinstance(boot, SysctlBootFacts):
-        return "The value is lost at the next reboot. To keep it, request the change with persist=true."
-    if source := find_boot_source(boot, key):
-        return "" if source.value == value else f"{source} at boot."
-    if module := find_late_module(boot, key):
-        return f"To keep it, add {module} to /etc/modules-load.d and {key}={value} to /etc/sysctl.d."
-    return "No sysctl file sets it at boot. To keep it, request the change with persist=true."
-
-
-def _advise_pod(key: str, value: str) -> str:
-    if _SAFE_IN_PODS.fullmatch(key):
-        kubelet_advice = ""
-    else:
-        kubelet_advice = " and list it in the kubelet's allowedUnsafeSysctls"
-    return f"It is lost if the pod is recreated. Set {key}={value} in securityContext.sysctls{kubelet_advice}."
-
-
-def _advise_owner(setting: str, namespace: Namespace, owner: str) -> str:
-    if namespace.compose_service:
-        return f"Add `sysctls: [{setting}]` to the Compose service {namespace.compose_service}."
-    if namespace.container or namespace.engine:
-        return f"Start the container with --sysctl {shlex.quote(setting)}."
-    return f"Set {setting} wherever {owner} is created."

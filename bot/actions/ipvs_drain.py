@@ -3,6 +3,7 @@
 A working server is drained only while another server of the service is answering. The rollback returns it to service.
 """
 
+from bot.actions._applied_state import REAL_SERVER_STATE
 from bot.actions._ipvs_director import add_director_role
 from bot.actions._ipvs_rollback import ROLLBACK_REVIEW
 from bot.actions._ipvs_server import (
@@ -34,7 +35,7 @@ def plan(params: RealServerParams, snapshot: Snapshot) -> Plan | Refused:
         editor,
         impact=describe_drain_impact(editor.usage, is_standby=editor.director.is_standby),
         not_fixed="its open connections and UDP flows stay on it until they end",
-        keep=describe_weight_reset(server, editor.table),
+        keep=describe_weight_reset(server, editor.table, editor.saved_at),
     )
     return add_director_role(drain, editor.director)
 
@@ -55,4 +56,5 @@ ACTION = Action(
         list_targets=list_real_servers,
     ),
     commands=DRAIN_COMMANDS,
+    leaves=REAL_SERVER_STATE,
 )

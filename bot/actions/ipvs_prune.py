@@ -9,6 +9,7 @@ when it restarts, and when the server's health check recovers.
 
 from functools import partial
 
+from bot.actions._applied_state import REAL_SERVER_STATE
 from bot.actions._common import require_facts_of_namespace
 from bot.actions._ipvs_director import add_director_role
 from bot.actions._ipvs_released import RELEASED_COMMANDS
@@ -90,7 +91,7 @@ def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
     )
     if refusal:
         return Refused(refusal)
-    re_add_warning, persistence_advice = describe_persistence(server, editor.table)
+    re_add_warning, persistence_advice = describe_persistence(server, editor.table, editor.saved_at)
     client_impact = describe_impact(usage, server, only_drain=only_drain, is_standby=editor.director.is_standby)
     impact = "; ".join(filter(None, (client_impact, re_add_warning)))
     if only_drain:
@@ -260,4 +261,5 @@ ACTION = Action(
         list_targets=list_real_servers,
     ),
     commands=COMMANDS,
+    leaves=REAL_SERVER_STATE,
 )

@@ -9,6 +9,7 @@ from typing import Any
 
 from pydantic import Field
 
+from bot.actions._applied_state import TIMEOUT_STATE
 from bot.actions._common import (
     NamespaceParams,
     describe_namespace,
@@ -279,4 +280,5 @@ ACTION = Action(
         list_targets=list_tables,
     ),
     commands=COMMANDS,
+    leaves=TIMEOUT_STATE,
 )

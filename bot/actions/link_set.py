@@ -4,6 +4,7 @@ from typing import Literal
 
 from pydantic import ConfigDict, Field
 
+from bot.actions._applied_state import CONFIG_STATE
 from bot.actions._common import NamespaceParams
 from bot.actions._link_stack import RESTORE_STACKED, add_stacked_mtu_rollback, list_upper_links
 from bot.actions._net_config import (
@@ -221,4 +222,5 @@ ACTION = Action(
     guide=GUIDE,
     reads_late=(*READS_LATE, "links"),
     commands=COMMANDS,
+    leaves=CONFIG_STATE,
 )

@@ -1,5 +1,6 @@
 """Adds one IPv4 or IPv6 route."""
 
+from bot.actions._applied_state import CONFIG_STATE
 from bot.actions._net_config import READS, READS_LATE
 from bot.actions._route import Route, declare_commands, plan_route
 from bot.core.change.action import Action, Refused
@@ -14,4 +15,14 @@ def plan(params: Route, snapshot: Snapshot) -> Plan | Refused:
 
 COMMANDS = declare_commands("add", "delete")
 GUIDE = Guide("medium; high for a default route", {"to": "10.1.0.0/24", "via": "10.0.0.1", "dev": "eth0"}, "deletes it")
-ACTION = Action("route.add", "Add a route", Route, READS, plan, guide=GUIDE, reads_late=READS_LATE, commands=COMMANDS)
+ACTION = Action(
+    "route.add",
+    "Add a route",
+    Route,
+    READS,
+    plan,
+    guide=GUIDE,
+    reads_late=READS_LATE,
+    commands=COMMANDS,
+    leaves=CONFIG_STATE,
+)

@@ -1,5 +1,6 @@
 """Deletes one IPv4 or IPv6 route."""
 
+from bot.actions._applied_state import CONFIG_STATE
 from bot.actions._net_config import READS, READS_LATE
 from bot.actions._route import RouteKey, declare_commands, plan_route
 from bot.core.change.action import Action, Refused
@@ -15,5 +16,13 @@ def plan(params: RouteKey, snapshot: Snapshot) -> Plan | Refused:
 COMMANDS = declare_commands("delete", "add")
 GUIDE = Guide("medium; high for a default route", {"to": "10.1.0.0/24"}, "adds it again")
 ACTION = Action(
-    "route.delete", "Delete a route", RouteKey, READS, plan, guide=GUIDE, reads_late=READS_LATE, commands=COMMANDS
+    "route.delete",
+    "Delete a route",
+    RouteKey,
+    READS,
+    plan,
+    guide=GUIDE,
+    reads_late=READS_LATE,
+    commands=COMMANDS,
+    leaves=CONFIG_STATE,
 )

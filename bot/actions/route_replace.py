@@ -1,5 +1,6 @@
 """Changes the next hop or the options of one IPv4 or IPv6 route."""
 
+from bot.actions._applied_state import CONFIG_STATE
 from bot.actions._net_config import READS, READS_LATE
 from bot.actions._route import Route, declare_commands, plan_route
 from bot.core.change.action import Action, Refused
@@ -17,5 +18,13 @@ GUIDE = Guide(
     "medium; high for a default route", {"to": "10.1.0.0/24", "via": "10.0.0.1", "dev": "eth0"}, "the old route"
 )
 ACTION = Action(
-    "route.replace", "Replace a route", Route, READS, plan, guide=GUIDE, reads_late=READS_LATE, commands=COMMANDS
+    "route.replace",
+    "Replace a route",
+    Route,
+    READS,
+    plan,
+    guide=GUIDE,
+    reads_late=READS_LATE,
+    commands=COMMANDS,
+    leaves=CONFIG_STATE,
 )

@@ -9,6 +9,7 @@ from typing import Any
 
 from pydantic import Field, field_validator
 
+from bot.actions._applied_state import SYSCTL_STATE
 from bot.actions._common import (
     NamespaceParams,
     describe_namespace,
@@ -20,17 +21,17 @@ from bot.actions._common import (
 )
 from bot.actions._sysctl_namespaces import build_values_probe, describe_other_values, list_values
 from bot.actions._sysctl_persist import (
-    DROP_IN_PATH,
+    BOOT_MODULES,
     IN_HOST_NETNS,
+    MODULE_FILE_PATH,
     READ_FILE,
     REMOVE_FILE,
     REPLACE_FILE,
     WRITE_FILE,
-    DropIn,
-    describe_reset,
-    is_set_at_boot,
-    plan_drop_in,
+    add_persistence,
+    reduce_to_files,
 )
+from bot.actions._sysctl_reset import DROP_IN_PATH, describe_reset, is_set_at_boot
 from bot.actions._sysctl_text import MEMORY_LIMIT_KEYS, SOMAXCONN, SysctlChange, describe_setting
 from bot.actions._sysctl_validation import validate_offered_setting, validate_setting
 from bot.actions._sysctl_values import (
@@ -359,64 +360,7 @@ def _build_plan(
     )
     if not params.persist:
         return runtime_plan.model_copy(update={"keep": describe_reset(key, value, namespace, owner, snapshot)})
-    drop_in = plan_drop_in(key, value, snapshot)
-    if isinstance(drop_in, Refused):
-        return drop_in
-    if old == value:
-        return _persist_only(runtime_plan, drop_in, key, value)
-    return _add_drop_in(runtime_plan, drop_in)
-
-
-def _add_drop_in(runtime_plan: Plan, drop_in: DropIn) -> Plan:
-    """The file is written after the confirmation, so a host that the value cuts off comes back without it."""
-    assert runtime_plan.undo is not None
-    undo_summary = f"{runtime_plan.undo.summary}, and {drop_in.path} is {'removed' if drop_in.is_new else 'restored'}"
-    return runtime_plan.model_copy(
-        update={
-            "precondition": (*runtime_plan.precondition, drop_in.check_before),
-            "inverse": (*runtime_plan.inverse, drop_in.restore),
-            "lasting": (drop_in.write,),
-            "lasts": (drop_in.check_after,),
-            "keep": drop_in.keep,
-            "readable": (*runtime_plan.readable, (drop_in.readable_write,)),
-            "summary": f"{runtime_plan.summary}, also after a reboot ({drop_in.path})",
-            "not_fixed": "; ".join(filter(None, (runtime_plan.not_fixed, drop_in.caveat))),
-            "undo": runtime_plan.undo.model_copy(
-                update={"summary": undo_summary, "readable": (*runtime_plan.undo.readable, (drop_in.readable_restore,))}
-            ),
-        }
-    )
-
-
-def _persist_only(runtime_plan: Plan, drop_in: DropIn, key: str, value: str) -> Plan:
-    """The value is already active, usually from an earlier fix, so writing the file is the whole change."""
-    *identity_checks, value_check = runtime_plan.precondition
-    setting = f"{key.rpartition('.')[2]} {value}"
-    return Plan(
-        steps=(drop_in.write,),
-        told=(f"Writes {key} = {value} to {drop_in.path}.",),
-        readable=((drop_in.readable_write,),),
-        precondition=(*identity_checks, value_check.model_copy(update={"guard": True}), drop_in.check_before),
-        inverse=(drop_in.restore,),
-        verify=(*identity_checks, drop_in.check_after),
-        replan=True,
-        risk=runtime_plan.risk,
-        other_sysctl=runtime_plan.other_sysctl,
-        summary=f"{key} stays {value} after a reboot ({drop_in.path})",
-        title=f"persist {setting}",
-        done=f"{setting} persisted",
-        does="The current value survives a reboot.",
-        impact="nothing changes until the next reboot",
-        not_fixed=drop_in.caveat,
-        keep=drop_in.keep,
-        undo=Undo(
-            summary=f"{drop_in.path} is {'removed' if drop_in.is_new else 'restored'}",
-            title=f"stop persisting {setting}",
-            readable=((drop_in.readable_restore,),),
-            does="The current value stays active until the next reboot.",
-            impact="the value is reset at the next reboot",
-        ),
-    )
+    return add_persistence(runtime_plan, key, old_and_new, snapshot)
 
 
 def _describe_change(key: str, old: str, new: str, sockstat: SockstatFacts | None, owner: str) -> tuple[str, str, str]:
@@ -497,6 +441,19 @@ def _declare_pinned_commands(key_type: str) -> tuple[Command, ...]:
     )
 
 
+def _declare_module_commands() -> tuple[Command, ...]:
+    """These need a rule of their own, because no rule for a sysctl has ever allowed loading a module."""
+    types = {"file": f"net([.@]{_NAME})+", "module": "|".join(BOOT_MODULES)}
+    declare = partial(Command, target="<module>", types=types, rule="module.persist")
+    path = MODULE_FILE_PATH.format("<file>")
+    read_file = write_script_call(READ_FILE, path)
+    return (
+        declare("read", read_file, target=""),
+        declare("change", write_script_call(WRITE_FILE, f"{path} <module>")),
+        declare("undo", write_script_call(REMOVE_FILE, f"{path} <module>"), proof=(read_file, "absent")),
+    )
+
+
 # fs.file-max and VLANs have commands of their own, because a wider type would change the IDs that installed gates know.
 COMMANDS = (
     Command("read", shlex.join(IN_HOST_NETNS.argv)),
@@ -506,6 +463,7 @@ COMMANDS = (
     Command("read", f"{_ENTER_MOUNT} readlink /proc/self/ns/net", types={"netns": NETNS_FILE}),
     *_declare_pinned_commands(_NET_KEY),
     *_declare_pinned_commands(_VLAN_KEY),
+    *_declare_module_commands(),
 )
 ACTION = Action(
     name="sysctl.set",
@@ -529,4 +487,6 @@ ACTION = Action(
     ),
     commands=COMMANDS,
     reads_target=build_other_keys_probe,
+    reduce_plan=reduce_to_files,
+    leaves=SYSCTL_STATE,
 )

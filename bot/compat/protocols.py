@@ -34,6 +34,10 @@ async def _refuse_private_read(_request: object, _account: object) -> object:
     raise import_module("bot.core.errors").RequestError("this bot has no private reads")
 
 
+async def _refuse_unwatched(*_args: object) -> object:
+    raise import_module("bot.core.errors").RequestError("this bot does not watch its applied changes")
+
+
 def _resolve_nothing(_name: str) -> bool:
     return False
 
@@ -41,7 +45,13 @@ def _resolve_nothing(_name: str) -> bool:
 ADDED_METHODS: dict[str, dict[str, Callable[..., object]]] = {
     "bot.adapters.ssh.client_config:Machine": {"resolves": _resolve_nothing},
     "bot.engine.change.context:ObserverPort": {"run_probe": _fail_probe, "visit_with": _read_nothing},
-    "bot.engine.ports.operations:Operations": {"read_private": _refuse_private_read},
+    "bot.engine.ports.operations:Operations": {
+        "dismiss": _refuse_unwatched,
+        "make_permanent": _refuse_unwatched,
+        "read_persistence": _return_empty_dict,
+        "read_private": _refuse_private_read,
+        "reapply": _refuse_unwatched,
+    },
     "bot.engine.ports.store:FleetHistory": {
         "config_changes": _return_empty_dict,
         "events": _return_empty_dict,

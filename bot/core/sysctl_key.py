@@ -4,6 +4,15 @@ import re
 
 _SWAP_SEPARATORS = str.maketrans("./", "/.")
 _INTERFACE_KEY = re.compile(r"(net\.\w+\.(?:conf|neigh))\.(.+)\.(\w+)")
+_ALIAS_BY_KEY = {
+    "net.ipv4.ip_forward": "net.ipv4.conf.all.forwarding",
+    "net.netfilter.nf_conntrack_max": "net.nf_conntrack_max",
+}
+
+
+def list_names(key: str) -> tuple[str, ...]:
+    """The keys for the same value in the kernel, the usual one first."""
+    return next((names for names in _ALIAS_BY_KEY.items() if key in names), (key,))
 
 
 def swap_separators(key_or_path: str) -> str:

@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 
 from bot.core.assistant import USE_PROPOSE_MESSAGE
 from bot.core.audit import AuditEvent
+from bot.core.change.applied_state import Persistence
 from bot.core.change.approval import ChangeRecord, ChangeState, Decision
 from bot.core.change.change_request import DirectChangeRequest
 from bot.core.change.guide import Target
@@ -35,7 +36,7 @@ from bot.core.report.counts import (
 from bot.core.report.pods import PodsReport
 from bot.core.report.pods_text import summarize_pods
 from bot.core.report.quoted_lines import add_quoted_lines
-from bot.core.report.report import Finding, HostReport, Report
+from bot.core.report.report import HostReport, Report
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.report.watch import MAX_WATCHED_HOSTS
 from bot.core.show.private import PrivateAnswer, PrivateRequest
@@ -47,6 +48,7 @@ from bot.core.visit.quotes import QuotedLine
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.address_cache import AddressCache
 from bot.engine.change import kill_switch as halt
+from bot.engine.change.lasting.watch import StateWatch
 from bot.engine.change.offers import list_planning_probes, propose_offers
 from bot.engine.change.path_fixes import add_flow_proposals, add_proposals
 from bot.engine.change.recovery import close_after_diagnosis, close_after_path
@@ -120,18 +122,15 @@ class OperationsService:
         if request.watch_seconds:
             return await self._watch(replace(request, run=run), on_progress)
         pinned_service = pin_files(self)
-        node_request = replace(request, target=await self._resolve_target(request.target))
-        plan = plan_run(
-            pinned_service.inventory, pinned_service.playbooks, node_request, run, request.started or self.clock.now()
-        )
-        # The report names the target as it was typed, even if it is a pod.
-        plan = replace(plan, request=request)
+        plan = await pinned_service._plan_diagnosis(request, run)
         get_hold_reason = await self._hold_reason(plan.hosts, request.actor)
         now = self.clock.now()
         silences = await self._read_silences(now)
 
         history = self.fault_history.history if self.fault_history else None
-        path_reader = ExpectedPaths.of(pinned_service._path_service, self.store, history, plan)
+        # A run of chosen playbooks answers one question, and lists known losses among the findings that are still open.
+        watch = await StateWatch.of(self.change_service, () if request.playbooks else plan.hosts)
+        path_reader = ExpectedPaths.of(pinned_service._path_service, self.store, history, plan, watch.list_probes)
         quotes: dict[str, Sequence[QuotedLine]] = {}
         visits: dict[str, Snapshot] = {}
         leads: dict[str, KnownLeads] = {}
@@ -150,14 +149,14 @@ class OperationsService:
                 report = await ConfigHistory(self.observer, history, self.store).add_evidence(host, report)
             if report.findings:
                 visits[host.name] = await compute(is_large, pack_snapshot, visit, planning_probes)
+            await watch.on_visit(host, visit)
             return report
 
         async def propose(host: Host, report: HostReport) -> HostReport:
             if host.name not in visits:
                 return report
-            findings: Sequence[Finding] = report.findings
-            if request.actor.kind in AUTOMATIC_ACTORS:
-                findings = omit_silenced_subjects(findings, host, silences, now)
+            is_automatic = request.actor.kind in AUTOMATIC_ACTORS
+            findings = omit_silenced_subjects(report.findings, host, silences, now) if is_automatic else report.findings
             async with semaphore:
                 proposals = await propose_offers(
                     self.change_service,
@@ -187,7 +186,9 @@ class OperationsService:
         )
         # Fixes are proposed last, because a finding may turn out to be the symptom of a cause on another host.
         host_reports = await attribute_reports(
-            self.observer, plan, exclude_expected_findings(plan, path_reader.link_causes(host_reports), silences, now)
+            self.observer,
+            plan,
+            exclude_expected_findings(plan, watch.add_losses(path_reader.link_causes(host_reports)), silences, now),
         )
         early_verdict = EarlyVerdict(on_progress, any(host.transport is not Transport.REPLAY for host in plan.hosts))
         get_verdict = partial(build_report, plan, host_reports, self.clock.now())
@@ -203,6 +204,12 @@ class OperationsService:
         report = report.model_copy(update={"unlogged": unlogged})
         # Quoted lines are added last, so that nothing that is stored or posted has them.
         return add_quoted_lines(report, quotes) if request.quote_logs else report
+
+    async def _plan_diagnosis(self, request: RunRequest, run: str) -> PlannedRun:
+        node_request = replace(request, target=await self._resolve_target(request.target))
+        plan = plan_run(self.inventory, self.playbooks, node_request, run, request.started or self.clock.now())
+        # The report names the target as it was typed, even if it is a pod.
+        return replace(plan, request=request)
 
     async def _record_result(
         self, plan: PlannedRun, report: Report, silences: Sequence[Silence], now: datetime
@@ -433,6 +440,18 @@ class OperationsService:
 
     async def revert(self, change: str, account: AccountStatus, target: str = "") -> ChangeRecord:
         return await self.change_service.revert(change, account, target)
+
+    async def read_persistence(self) -> Mapping[str, Persistence]:
+        return await self.change_service.state_index.read_persistence()
+
+    async def make_permanent(self, change: str, account: AccountStatus, run: str) -> Sequence[ChangeRecord]:
+        return await self.change_service.make_permanent(change, account, run)
+
+    async def reapply(self, change: str, account: AccountStatus, run: str) -> Sequence[ChangeRecord]:
+        return await self.change_service.reapply(change, account, run)
+
+    async def dismiss(self, change: str, account: AccountStatus) -> Sequence[ChangeRecord]:
+        return await self.change_service.dismiss(change, account)
 
     async def settle(self, change: str, account: AccountStatus, outcome: ChangeState, reason: str) -> Decision:
         return await self.change_service.settle(change, account, outcome, hide_credentials(reason))

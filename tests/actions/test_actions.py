@@ -12,6 +12,7 @@ import pytest
 
 from bot.actions import _ipvs_released, _sysctl_persist, ipvs_prune, module_load, process_realtime
 from bot.actions._common import format_owner
+from bot.actions._sysctl_reset import describe_reset
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan, Undo
 from bot.core.change.host_program import collapse_blanks
@@ -483,5 +484,5 @@ def test_only_a_node_with_pods_is_advised_to_set_the_conntrack_limit_in_kube_pro
     host = make_owned_namespace("1").model_copy(update={"host": True})
     netns_facts = NetnsFacts.model_construct(namespaces={"1": host, "2": make_owned_namespace("2", pod=pod)})
     snapshot = Snapshot("node", datetime.now(UTC), 0.0, "", {"netns": (netns_facts,)})
-    advice = _sysctl_persist.describe_reset("net.netfilter.nf_conntrack_max", "524288", host, "", snapshot)
-    assert ("conntrack.maxPerCore" in advice) == bool(pod)
+    advice = describe_reset("net.netfilter.nf_conntrack_max", "524288", host, "", snapshot)
+    assert ("`conntrack: {maxPerCore: 1, min: 524288}`" in advice) == bool(pod)

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.actions._sysctl_persist import plan_drop_in
+from bot.actions._sysctl_boot import find_module_to_load
 from bot.actions.sysctl_set import ACTION, SysctlSet
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
@@ -68,8 +68,12 @@ BOOT_RESET_CASES: Mapping[str, tuple[Files, str]] = {
         "/usr/lib/sysctl.d/60-b.conf:1 sets 2",
     ),
     "the same name masks": (
-        {**drop_in(f"{KEY}=1", "/run/sysctl.d/a.conf"), "/usr/local/lib/sysctl.d/a.conf": f"{KEY}=2"},
-        "/run/sysctl.d/a.conf:1 sets 1",
+        {**drop_in(f"{KEY}=1", "/etc/sysctl.d/a.conf"), "/usr/local/lib/sysctl.d/a.conf": f"{KEY}=2"},
+        "/etc/sysctl.d/a.conf:1 sets 1",
+    ),
+    "/run is empty at boot": (
+        {**drop_in(f"{KEY}=8192", "/run/sysctl.d/a.conf"), "/usr/lib/sysctl.d/a.conf": f"{KEY}=2"},
+        "/usr/lib/sysctl.d/a.conf:1 sets 2",
     ),
     "a link to /dev/null masks": (
         {**drop_in(f"{KEY}=1", "/usr/lib/sysctl.d/a.conf"), "/etc/sysctl.d/a.conf": Path("/dev/null")},
@@ -94,7 +98,7 @@ BOOT_RESET_CASES: Mapping[str, tuple[Files, str]] = {
 def test_a_change_names_the_line_that_resets_it_at_boot(tmp_path: Path, files: Files, source: str) -> None:
     planned = plan_sysctl_set(tmp_path, files)
     assert isinstance(planned, Plan)
-    assert planned.keep == (f"{source} at boot." if source else NOT_SET_AT_BOOT)
+    assert planned.keep.startswith(f"{source} at boot" if source else NOT_SET_AT_BOOT)
 
 
 @pytest.mark.parametrize("shell", EACH_SHELL_NAME)
@@ -144,14 +148,65 @@ def test_the_rollback_of_a_persistent_change_does_not_depend_on_this_boot(tmp_pa
     assert not [check for check in (*planned.precondition, *planned.verify) if check.expect.startswith("net:[")]
 
 
-def test_a_conntrack_key_is_persistent_only_if_the_module_is_loaded_first(tmp_path: Path) -> None:
-    params = {"key": "net.netfilter.nf_conntrack_max", "value": "524288", "persist": True}
-    refused = plan_sysctl_set(tmp_path, {**SYSTEMD, "/sys/module/nf_conntrack/initstate": "live"}, "dash", **params)
-    assert isinstance(refused, Refused)
+CONNTRACK = {"key": "net.netfilter.nf_conntrack_max", "value": "524288", "persist": True}
+MODULE_FILE = "/etc/modules-load.d/zz-netdiag-net.netfilter.nf_conntrack_max.conf"
+
+
+@pytest.mark.parametrize(
+    ("files", "is_written"),
+    [
+        ({"/etc/modules-load.d/a.conf": "loop\n"}, True),
+        ({"/etc/modules-load.d/a.conf": "nf_conntrack\n"}, False),
+        ({"/etc/modules-load.d/zz-netdiag-net.netfilter.nf_conntrack_acct.conf": "nf_conntrack\n"}, True),
+        ({MODULE_FILE: "nf_conntrack\n"}, False),
+    ],
+)
+def test_the_module_of_a_persistent_key_is_loaded_at_boot(tmp_path, files, is_written):
+    plan = plan_sysctl_set(tmp_path, {**SYSTEMD, **loaded("nf_conntrack"), **files}, **CONNTRACK)
+    for commands in (plan.lasting, plan.inverse, ACTION.reduce_plan(plan).inverse):
+        assert (commands[-1][-2:] == (MODULE_FILE, "nf_conntrack")) == is_written
+
+
+def test_a_key_is_not_persistent_if_its_module_cannot_be_listed(tmp_path):
+    refused = plan_sysctl_set(tmp_path, {**SYSTEMD, **loaded("nf_conntrack")}, **CONNTRACK)
     assert "Add nf_conntrack to /etc/modules-load.d" in refused.reason
-    assert isinstance(
-        plan_sysctl_set(tmp_path, {"/etc/modules-load.d/a.conf": "nf_conntrack\n"}, "dash", **params), Plan
-    )
+
+
+def tuned(value, *, reapplies=False):
+    return {
+        **SYSTEMD,
+        "/etc/systemd/system/multi-user.target.wants/tuned.service": "",
+        "/etc/tuned/tuned-main.conf": f"reapply_sysctl = {int(reapplies)}\n",
+        "/etc/tuned/active_profile": "site\n",
+        "/etc/tuned/site/tuned.conf": "[main]\ninclude=base\n",
+        "/usr/lib/tuned/base/tuned.conf": f"[sysctl]\n{KEY}={value}\n",
+        "/usr/lib/tuned/unused/tuned.conf": f"[sysctl]\n{KEY}=1\n",
+    }
+
+
+OTHER_NAME = drop_in("net.nf_conntrack_max = 9", "/etc/sysctl.d/60-b.conf")
+OVERRIDES = {
+    "tuned applies sysctl.conf last": ({**tuned(8192, reapplies=True), **DEBIAN_12}, {}, "(applied by tuned)"),
+    "tuned applies sysctl.d after its profile": (tuned(64, reapplies=True), {}, ""),
+    "an included profile has the last word": (tuned(64), {}, "Create /etc/tuned/base/tuned.conf with `include=base`"),
+    "a profile only raises the value": (tuned(">2048"), {}, ""),
+    "a profile has the same value": (tuned('"8192"  # tested'), {}, ""),
+    "tuned is disabled": ({name: text for name, text in tuned(64).items() if "wants" not in name}, {}, ""),
+    "ufw": (UFW_ON, {}, "Change that line to `net/core/somaxconn=8192`"),
+    "an earlier line with the other name": (OTHER_NAME, CONNTRACK, ""),
+    "systemd skips a repeated value": (
+        {**drop_in("net.netfilter.nf_conntrack_max = 524288"), **OTHER_NAME},
+        CONNTRACK,
+        "`net.nf_conntrack_max=524288`",
+    ),
+}
+
+
+@pytest.mark.parametrize(("files", "params", "advice"), OVERRIDES.values(), ids=OVERRIDES)
+def test_a_value_that_another_line_overrides_is_not_called_persistent(tmp_path, files, params, advice):
+    plan = plan_sysctl_set(tmp_path, files, **{"persist": True, **params})
+    assert isinstance(plan, Refused) == bool(advice), plan
+    assert advice in getattr(plan, "reason", "")
 
 
 def loaded(*modules: str) -> Files:
@@ -169,6 +224,7 @@ LATE_MODULE_CASES: Mapping[str, tuple[str, Files, str]] = {
     "only bridge is listed": (BRIDGE_KEY, {**loaded("bridge", "br_netfilter"), **listed("bridge")}, "br_netfilter"),
     "listed with a dash": (BRIDGE_KEY, {**loaded("br_netfilter"), **listed("br-netfilter", "/usr/lib")}, ""),
     "masked": (BRIDGE_KEY, {**loaded("br_netfilter"), **listed("br_netfilter", "/lib"), **listed("")}, "br_netfilter"),
+    "listed only in /run": (BRIDGE_KEY, {**loaded("br_netfilter"), **listed("br_netfilter", "/run")}, "br_netfilter"),
     "built in": (BRIDGE_KEY, {"/sys/module/br_netfilter/uevent": ""}, ""),
     "named after its directory": ("net.sctp.rto_min", loaded("sctp"), "sctp"),
     "unknown to netdiag": ("net.acme.retries", loaded("acme"), "acme"),
@@ -191,11 +247,7 @@ def test_a_key_is_persistent_only_if_its_module_loads_at_boot(
 ) -> None:
     plan_sysctl_set(tmp_path, files)
     boot = sysctl_boot.parse([Reading(run_probe(tmp_path, "dash"))], {})
-    drop_in_plan = plan_drop_in(key, "1", replace(make_snapshot({}), outcomes={"sysctl_boot": (boot,)}))
-    if module:
-        assert f"Add {module} to /etc/modules-load.d" in drop_in_plan.reason
-    else:
-        assert not isinstance(drop_in_plan, Refused)
+    assert find_module_to_load(boot, key) == module
 
 
 def test_a_second_persist_replaces_the_line_and_its_rollback_restores_it(tmp_path: Path) -> None:

@@ -31,7 +31,7 @@ MANIFEST = Path(__file__).parents[2] / "slack-manifest.yaml"
 PENDING_ACTIONS = ["change.approve", "change.deny", "change.details", "change.approve-with-reason"]
 """The buttons and the menu of a card that waits for a decision."""
 
-APPLIED_ACTIONS = ["change.details", "change.revert"]
+APPLIED_ACTIONS = ["change.details", "change.revert", "change.make-permanent"]
 INVENTORY = Inventory(
     hosts={name: Host(name=name, address=f"{name}.example") for name in ("node-1", "node-3", "node-4")},
     groups={"ingress": ("node-1", "node-3")},

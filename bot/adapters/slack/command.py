@@ -48,6 +48,7 @@ class CommandWord(StrEnum):
     SHOW = "show"
     TAIL = "tail"
     CONFIG = "config"
+    PERSIST = "persist"
 
 
 @dataclass(frozen=True, slots=True)

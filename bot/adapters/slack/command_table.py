@@ -28,6 +28,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
     change.PROPOSE_COMMAND,
     approve.APPROVE_COMMAND,
     approve.ROLLBACK_COMMAND,
+    approve.PERSIST_COMMAND,
     approve.HALT_COMMAND,
     approve.RESUME_COMMAND,
     diagnose.WATCH_COMMAND,

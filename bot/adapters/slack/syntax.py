@@ -15,6 +15,7 @@ from bot.adapters.slack.typed_audit import read_audit_filters
 from bot.adapters.slack.typed_changes import find_sysctl_key
 from bot.adapters.slack.typed_names import TypedNames, UsageError, clean_word
 from bot.adapters.slack.typed_text import split_words, unquote_reason
+from bot.core.change.applied_state import Persistence
 from bot.core.change.change_request import MAX_REASON_LENGTH
 from bot.core.errors import RequestError
 from bot.core.hosts.url import refuse_url_secrets
@@ -96,6 +97,15 @@ class TargetSyntax:
             if not names.find_target(piece) or (index > 0 and self.single_host):
                 raise _unexpected(piece)
         return ",".join(map(names.find_target, words))
+
+
+def parse_changes(word: CommandWord, text: str, names: TypedNames) -> Command:
+    """`[TARGET] [PERSISTENCE]`, in any order. A host or group of that name takes precedence."""
+    # A finding suggests the terminal's form.
+    words = re.sub(r"^list (?=--)|--host |--(?=temporary|lost)", "", text).split()
+    marks = [item for item in words if item.lower() in tuple(Persistence) and not names.find_target(item)][:1]
+    command = TargetSyntax(required=False)(word, " ".join(item for item in words if item not in marks), names)
+    return Command(word, command.target, rest="".join(marks).lower())
 
 
 def parse_audit(word: CommandWord, text: str, names: TypedNames) -> Command:

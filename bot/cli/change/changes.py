@@ -33,6 +33,7 @@ from bot.cli.options import (
 from bot.cli.terminal import indent_lines
 from bot.cli.views import change as view
 from bot.cli.views.change import STYLES
+from bot.core.change.applied_state import Persistence
 from bot.core.change.approval import (
     ChangeRecord,
     ChangeState,
@@ -44,12 +45,14 @@ from bot.core.change.approval import (
 )
 from bot.core.change.policy import Policy
 from bot.core.change.sequence import overall_risk
-from bot.core.change.wording import describe_persistence, describe_until_restart
+from bot.core.change.state_index import may_become_permanent
+from bot.core.change.wording import describe_persistence, describe_result_note
 from bot.core.hosts.host import Host
 from bot.core.people import AccountStatus
 from bot.core.status.change import ChangeStatus, Phase, Records, change_status, describe_wait
 from bot.core.text import format_count, sanitize_text
 from bot.core.timestamps import humanize_timestamps
+from bot.engine.change.lasting.search import list_by_persistence
 from bot.engine.change.search import list_changes_of
 from bot.engine.ports.store import StoreUnavailable
 from bot.engine.status import read_change_status, read_related
@@ -80,6 +83,8 @@ def list_changes(
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
     state: StateOption = None,
+    temporary: Annotated[bool, typer.Option("--temporary", help="Show only changes that a reboot would undo.")] = False,
+    lost: Annotated[bool, typer.Option("--lost", help="Show only changes that are reported as lost.")] = False,
 ) -> None:
     """List changes, newest first, with their status, requester and approvers.
 
@@ -88,23 +93,46 @@ def list_changes(
       netdiag changes list --host node-3
     """
     states = [ChangeState.PENDING] if waiting else []
+    wanted = [value for value, is_set in ((Persistence.TEMPORARY, temporary), (Persistence.LOST, lost)) if is_set]
+    if waiting and wanted:
+        raise typer.BadParameter("a pending change is neither temporary nor lost", param_hint="--pending")
+    persistence: dict[str, Persistence] = {}
 
     async def work(app: "App", _user: AccountStatus) -> tuple[Sequence[ChangeRecord], Records, Policy]:
         policy = app.policy.current()
         if app.policy.error_message:
             terminal.print_error(app.policy.error_message)
-        records = await list_changes_of(app.store, app.inventory, host or "", states=states)
+        try:
+            persistence.update(await app.operations.read_persistence())
+        except StoreUnavailable as error:  # a store that could not be upgraded still has its changes
+            if wanted:
+                raise
+            terminal.print_error(f"temporary changes are not marked: {error}")
+        if wanted:
+            records: Sequence[ChangeRecord] = await list_by_persistence(
+                app.store, app.inventory, host or "", persistence, wanted
+            )
+        else:
+            records = await list_changes_of(app.store, app.inventory, host or "", states=states)
         return records, await read_related(app.store, records), policy
 
-    records, related_records, policy = _run_reconciled(work, read_only=True, inventory=inventory, state=state)
+    records, related_records, policy = run_reconciled(work, read_only=True, inventory=inventory, state=state)
     now = datetime.now(UTC)
     if output is Format.JSON:
-        terminal.print_json([_change_document(change_status(record, related_records, now)) for record in records])
+        documents = [build_change_document(change_status(record, related_records, now)) for record in records]
+        terminal.print_json([{**item, "persistence": persistence.get(str(item["change"]))} for item in documents])
+        return
+    if wanted and not records:
+        terminal.print_line(f"no {' or '.join(wanted)} changes")
         return
     if not records:
         terminal.print_line("no changes; `netdiag diagnose TARGET` proposes fixes for what it finds")
         return
-    terminal.stdout().print(view.render_changes(records, policy, now, terminal.today(), related_records))
+    terminal.stdout().print(
+        view.render_changes(records, policy, now, terminal.today(), related_records, persistence=persistence)
+    )
+    if any(persistence.get(record.change.id) is Persistence.LOST for record in records):
+        terminal.print_line("For a lost change: `netdiag changes reapply ID` or `netdiag changes dismiss ID`")
 
 
 @changes.command()
@@ -122,7 +150,7 @@ def show(
     async def work(app: "App", _user: AccountStatus) -> ChangeStatus:
         return await read_change_status(app.store, await app.change_service.get_record(change), app.clock.now())
 
-    status = _run_reconciled(work, read_only=True, inventory=inventory, state=state)
+    status = run_reconciled(work, read_only=True, inventory=inventory, state=state)
     if output is Format.JSON:
         terminal.print_json(json.loads(status.record.model_dump_json(by_alias=True)) | status.document())
         return
@@ -155,11 +183,11 @@ def settle(
             return decision.record, decision.reason
         return await app.change_service.wait_until_settled(decision.record.change.id), ""
 
-    record, refusal = _run_reconciled(work, inventory=inventory, playbooks=playbooks, state=state)
+    record, refusal = run_reconciled(work, inventory=inventory, playbooks=playbooks, state=state)
     _report_result(record, refusal, output, success_state=ChangeState(outcome))
 
 
-def _run_reconciled(work: UserWork[T], *, read_only: bool = False, **paths: Any) -> T:
+def run_reconciled(work: UserWork[T], *, read_only: bool = False, **paths: Any) -> T:
     """Reconcile abandoned changes, then work as the current user.
 
     `read_only` tolerates an error in policy.yaml. Only such commands recheck fixes, so that no decision has to wait.
@@ -219,7 +247,7 @@ def approve(
                 return decision.record, f"the approval is stored, but this process cannot apply it: {error}"
             return settled_record, ""
 
-    record, refusal = _run_reconciled(work, **paths)
+    record, refusal = run_reconciled(work, **paths)
     _report_result(record, refusal, output, related_records=related_records)
 
 
@@ -260,7 +288,7 @@ def _confirm_approval(change: str, **paths: Any) -> str:
         conditions = await app.change_service.read_conditions(host)
         return record, approve_change(record, user, conditions), conditions.halt_reason
 
-    record, decision, halt_reason = _run_reconciled(preview, **paths)
+    record, decision, halt_reason = run_reconciled(preview, **paths)
     if isinstance(decision, Declined) or decision.record.state is ChangeState.EXPIRED:
         return record.change.id
     _show_plan(record)
@@ -297,7 +325,7 @@ def deny(
 
     Example: netdiag deny c0ffee --reason "wrong host"
     """
-    decision = _run_reconciled(
+    decision = run_reconciled(
         lambda app, user: app.operations.deny(change, user, reason),
         inventory=inventory,
         playbooks=playbooks,
@@ -321,7 +349,7 @@ def revert(
 
     Example: netdiag rollback c0ffee
     """
-    record = _run_reconciled(
+    record = run_reconciled(
         lambda app, user: app.operations.revert(change, user, host or ""),
         inventory=inventory,
         playbooks=playbooks,
@@ -340,7 +368,7 @@ def _report_result(
 ) -> None:
     status = change_status(record, related_records, datetime.now(UTC))
     if output is Format.JSON:
-        terminal.print_json({**_change_document(status), "refused": refusal or None})
+        terminal.print_json({**build_change_document(status), "refused": refusal or None})
     else:
         out = terminal.stdout()
         line = Text.assemble((record.change.id, "bold"), " ", (str(record.state), STYLES.get(record.state, "")))
@@ -352,10 +380,12 @@ def _report_result(
             out.print(indent_lines(Text(view.describe_effect(record))))
         if awaits_recheck(record):
             out.print(indent_lines(Text(f"recheck: {view.describe_recheck(record, terminal.today())}")))
-        if record.state is ChangeState.DONE and (restart_note := describe_until_restart(record.change)):
-            out.print(indent_lines(Text(f"note: {sanitize_text(restart_note, 600)}")))
+        if record.state is ChangeState.DONE and (result_note := describe_result_note(record.change)):
+            out.print(indent_lines(Text(f"note: {sanitize_text(result_note, 600)}")))
         if record.state is ChangeState.DONE and (persistence_note := describe_persistence(record.change)):
             out.print(indent_lines(Text(f"not persistent: {sanitize_text(persistence_note, 600)}")))
+        if may_become_permanent(record) and not record.change.reverts:
+            out.print(indent_lines(Text(f"to make it permanent: netdiag changes persist {record.change.id}")))
         if record.change.reverts:
             out.print(Group(*view.rollback_scope_lines(record)))
         if record.state is ChangeState.PENDING and not refusal:
@@ -383,7 +413,7 @@ def _report_result(
     raise typer.Exit(EXIT_UNKNOWN if record.state is ChangeState.UNKNOWN else EXIT_NOT_DONE)
 
 
-def _change_document(status: ChangeStatus) -> dict[str, object]:
+def build_change_document(status: ChangeStatus) -> dict[str, object]:
     record = status.record
     change = status.record.change
     return {
@@ -395,6 +425,7 @@ def _change_document(status: ChangeStatus) -> dict[str, object]:
         "with": dict(change.with_),
         "summary": change.plan.summary,
         "say": change.say,
+        "keep": describe_persistence(change),
         "risk": overall_risk(change),
         "digest": record.digest,
         "requester": change.requester,

@@ -1,6 +1,6 @@
 """Renders changes for the terminal: as list entries, as a plan to approve, and in full detail."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import datetime
 
 from rich.console import Group, RenderableType
@@ -8,6 +8,7 @@ from rich.text import Text
 
 from bot.cli.terminal import Table, command_line, indent_lines, make_cell
 from bot.core.audit import format_command
+from bot.core.change.applied_state import Persistence
 from bot.core.change.approval import (
     MANUAL_OUTCOMES,
     RECHECK_DELAY,
@@ -39,7 +40,16 @@ from bot.core.change.wording import (
 )
 from bot.core.durations import format_exact_duration
 from bot.core.people import format_actor
-from bot.core.status.change import ChangeStatus, Phase, Records, change_status, find_phase, is_expired
+from bot.core.status.change import (
+    ChangeStatus,
+    Phase,
+    Records,
+    change_status,
+    describe_loss,
+    find_phase,
+    is_expired,
+    label_with_persistence,
+)
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_utc, humanize_timestamps, parse_timestamp
 
@@ -75,17 +85,26 @@ def render_changes(
     now: datetime,
     today: datetime | None,
     related: Records | None = None,
+    *,
+    persistence: Mapping[str, Persistence] | None = None,
 ) -> RenderableType:
     lines: list[RenderableType] = []
     for record in records:
         status = change_status(record, related or {}, now)
         state = ChangeState.EXPIRED if is_expired(record, now) else record.state
-        style = "yellow" if status.phase in (Phase.INCOMPLETE, Phase.PARTLY_ROLLED_BACK) else STYLES.get(state, "dim")
+        style = (
+            "yellow"
+            if status.phase in (Phase.INCOMPLETE, Phase.PARTLY_ROLLED_BACK, Phase.LOST)
+            else STYLES.get(state, "dim")
+        )
         if status.phase is Phase.DOWN:
             style = "red"
         title_grid = Table.grid(padding=(0, 1))
         hosts_label = Text(f"{sanitize_text(describe_change_hosts(record.change))}:", style="bold", no_wrap=True)
-        title_grid.add_row(hosts_label, Text(f"{format_title(record)}  ").append(status.label, style=style))
+        title_grid.add_row(
+            hosts_label,
+            Text(f"{format_title(record)}  ").append(label_with_persistence(status, persistence or {}), style=style),
+        )
         lines.append(title_grid)
         detail_text = "; ".join(
             filter(None, (*_describe_people(record, state, policy, today), describe_hosts(status, today)))
@@ -104,6 +123,7 @@ def _describe_people(record: ChangeRecord, state: ChangeState, policy: Policy, n
         expires = format_utc(parse_timestamp(record.change.expires), now)
         yield f"{name_approvers(record, policy)} can approve until {expires}"
         return
+    yield describe_loss(record.loss)
     auto_reverted = state is ChangeState.REVERTED and not record.reverted_by
     if (state in STATES_WITH_REASON or auto_reverted) and record.reason:
         yield humanize_timestamps(sanitize_text(record.reason, 300), now)
@@ -209,6 +229,8 @@ def render_details(record: ChangeRecord, now: datetime | None, status: ChangeSta
         ("hosts", describe_hosts(status, now) if status else ""),
         ("state", f"{record.state}{f' on {change.host}' if change.others else ''}{reason}"),
         ("effect", describe_effect(record) if show_effect else ""),
+        ("lost", describe_loss(status.loss if status else record.loss)),
+        ("superseded by", record.superseded_by),
         ("recheck", describe_recheck(record, now)),
         ("next step", f"{describe_action(record)}{next_step}" if next_step else ""),
         ("approved by", vote_lines),
@@ -285,6 +307,8 @@ def _command_lines(label: str, commands: Sequence[str]) -> list[RenderableType]:
 
 def describe_effect(record: ChangeRecord) -> str:
     label = find_phase(record, parse_timestamp(record.change.created)).label
+    if record.is_lost:
+        return label
     if note := record.effect_note or record.progress:
         return f"{label}: {sanitize_text(note, 600)}"
     return label
@@ -294,7 +318,7 @@ def describe_recheck(record: ChangeRecord, now: datetime | None) -> str:
     if awaits_recheck(record):
         delay = format_exact_duration(int(RECHECK_DELAY.total_seconds()))
         return f"due {delay} after the change; without a running bot, run: netdiag changes show {record.change.id}"
-    if not record.rechecked_at:
+    if not record.rechecked_at or record.loss:
         return ""
     if record.recheck_error:
         return f"inconclusive: {sanitize_text(record.recheck_error, 600)}"

@@ -60,7 +60,7 @@ def _header_lines(digest: Digest, sweep: Sweep) -> Iterator[RenderableType]:
     yield Text.assemble((title, "bold"), f"  {summarize_updates(digest)}", (f"  {run_time}", "dim"))
     first_run_note = ", first run of this sweep" if digest.before is None else ""
     yield indent_lines(Text(f"{format_host_counts(digest)}{first_run_note}"))
-    for line in digest.missed:
+    for line in (*digest.missed, *digest.drained):
         yield indent_lines(Text.assemble(("▲ ", "bold yellow"), sanitize_text(line, 600)))
     yield Text("")
 

@@ -6,6 +6,7 @@ from typing import Any, Generic, TypeVar
 
 from pydantic import BaseModel, ConfigDict
 
+from bot.core.change.applied_state import StateRule
 from bot.core.change.change import Plan
 from bot.core.change.command import Command
 from bot.core.change.guide import Guide
@@ -102,3 +103,7 @@ class Action(Generic[P]):
     """Replaces `plan` on a host whose gate refuses that plan, because it was installed by an earlier release."""
     rollback_review: RollbackReview[Any] | None = None
     """For an action whose previous state can become harmful while the change is applied."""
+    leaves: StateRule | None = None
+    """For an action that leaves state behind. Rechecks, diagnoses and sweeps then notice when that state is lost."""
+    reduce_plan: Callable[[Plan], Plan | None] | None = None
+    """Returns the part of an applied plan that can still be rolled back when the rest has been undone on the host."""

@@ -42,6 +42,8 @@ class Command:
     proof: tuple[str, str] = ("", "")
     netns: bool = False
     types: Mapping[str, str] = field(default_factory=dict)
+    rule: str = ""
+    """The name in the rule that allows it, if that is not the name of its action."""
 
     def list_placeholders(self) -> Mapping[str, str]:
         """The pattern of each placeholder by name, in order. A placeholder with a keyword is optional."""

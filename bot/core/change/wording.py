@@ -177,6 +177,13 @@ def describe_until_restart(change: Change) -> str:
     return " ".join(dict.fromkeys(step.plan.until_restart for step in steps if step.plan.until_restart))
 
 
+def describe_result_note(change: Change) -> str:
+    """What an applied change has left unsolved."""
+    if change.finding.endswith("-leak") and not change.reverts:
+        return "The leak will return until the program is fixed."
+    return describe_until_restart(change)
+
+
 def describe_notes(change: Change) -> str:
     """The playbook's notes on all steps, and what has to wait for a restart."""
     notes = (*(step.say for step in list_steps(change)), describe_until_restart(change))

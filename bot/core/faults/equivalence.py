@@ -2,7 +2,7 @@
 
 import re
 
-from bot.core.faults.fault import SETTING_CHANGED, Fault
+from bot.core.faults.fault import CHANGE_LOST, SETTING_CHANGED, Fault
 from bot.core.hosts.address import is_internal
 from bot.core.hosts.destination import read_destination
 from bot.core.report.subject import CAUSE, CLIENT_KEYS, CONTAINER_ID, FAILING_DESTINATION, PROCESS, TO, Subject
@@ -27,7 +27,7 @@ def is_same_problem(fault: Fault, other: Fault) -> bool:
     if fault.id != other.id and not {fault.id, other.id} <= FAILING_DESTINATION:
         return False
     # Earlier releases stored no subject, and each change of a setting is a problem of its own.
-    if not (fault.subject and other.subject) or fault.id == SETTING_CHANGED:
+    if not (fault.subject and other.subject) or fault.id in (SETTING_CHANGED, CHANGE_LOST):
         return fault.fingerprint == other.fingerprint
     subject = _drop_ephemeral(fault)
     other_subject = _drop_ephemeral(other)

@@ -15,6 +15,7 @@ HOST_UNREAD = "host-unread"
 CHECKS_UNKNOWN = "checks-unknown"
 NETDIAG_PLAYBOOK = "netdiag"
 """The playbook name of both: no playbook file defines them."""
+CHANGE_LOST = "change-lost"
 SETTING_CHANGED = "setting-changed"
 
 

@@ -20,6 +20,7 @@ from types import MappingProxyType
 from bot.core.durations import DAY
 from bot.core.faults import events, hold
 from bot.core.faults.fault import (
+    CHANGE_LOST,
     CHECKS_UNKNOWN,
     ENDED_STAGES,
     SETTING_CHANGED,
@@ -229,7 +230,7 @@ def update_absent_fault(fault: Fault, at: datetime, tuning: FaultTuning) -> Faul
     transition = TRANSITIONS[fault.stage, False]
     streak = 1 if transition.resets_count else fault.streak + 1
     # A setting is read, not sampled, and must be resolved before it can change to the same value again.
-    required_absences = 1 if fault.id == SETTING_CHANGED else tuning.resolve_after
+    required_absences = 1 if fault.id in (SETTING_CHANGED, CHANGE_LOST) else tuning.resolve_after
     if streak >= required_absences and not hold.is_held(fault, streak, at):
         stage = transition.confirmed
     else:
@@ -256,7 +257,7 @@ def update_removed_fault(fault: Fault, at: datetime) -> Fault:
 def _required_observations(observed: ObservedFault, tuning: FaultTuning) -> int:
     if observed.id == CHECKS_UNKNOWN:
         return max(tuning.open_after, MIN_UNKNOWN_OBSERVATIONS)
-    return tuning.open_after
+    return 1 if observed.id == CHANGE_LOST else tuning.open_after
 
 
 def _check_severity_change(

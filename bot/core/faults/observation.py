@@ -9,6 +9,7 @@ from datetime import datetime
 
 from bot.core.faults import hold
 from bot.core.faults.fault import (
+    CHANGE_LOST,
     CHECKS_UNKNOWN,
     HOST_UNREAD,
     NETDIAG_PLAYBOOK,
@@ -187,6 +188,8 @@ def _is_gone(fault: Fault, report: HostReport, checked_scope: CheckedScope) -> b
         return True
     if any(accepted.fingerprint == fault.fingerprint for accepted in report.expected):
         return False
+    if fault.id == CHANGE_LOST:
+        return report.has_compared_changes
     if fault.id == CHECKS_UNKNOWN:
         probes = {part.probe for part in report.coverage}
         return _was_all_read(fault, "probes", probes) and _was_all_read(fault, "playbooks", checked_scope.playbooks)

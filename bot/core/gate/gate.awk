@@ -296,7 +296,7 @@ function deny(reason) {
 # Appends a record (KIND|SHAPE|PID|ARGUMENT…, and |COMPARISON|EXPECTED for a check) to its function in BODY.
 function add_record(record,   word_count, word, kind, is_check, field_count, shape, pid, k, equals_at, part, j, piece,
     argv, target, subject, reason, proven, action, role, scope, template, target_template, value_template, proof,
-    proof_output, name, piece_count, command_id) {
+    proof_output, name, piece_count, command_id, is_checked) {
   word_count = split(record, word, "|")
   kind = require_type(word[1], "pre|post|same|last|step|lasting|undo", "record")
   command_id = word[2]
@@ -351,7 +351,9 @@ function add_record(record,   word_count, word, kind, is_check, field_count, sha
     proven = kind == "undo" && proof != "" &&
       (pid, flatten(fill_template(proof, "argv")), flatten(fill_template(proof_output, "argv"))) in PROVEN
     if (proven) PROOFS = PROOFS "proven" substr(record, 5) "\n"
-    if (proven || kind == "step" && name_namespace(record, ENTERED) in RESTORES && !UNCHECKED) {
+    # netdiag's own file outlasts the value, so its removal needs only the check that the file is unchanged.
+    is_checked = !UNCHECKED || proof ~ /\/zz-netdiag-/ && FILES_CHECKED && !FILES_UNCHECKED
+    if (proven || kind == "step" && name_namespace(record, ENTERED) in RESTORES && is_checked) {
       reason = find_missing_rule(action, TARGET_PID, target, 1)
     }
     # A script needs no rule: its declaration is the permission.
@@ -442,6 +444,10 @@ function load_reverted_plan(reverted_plan, plan,   namespaces, checks, k, word, 
     split(reverted_plan[k], word, "|")
     kind = word[1]
     if (kind == "proven") RESTORES[name_namespace(reverted_plan[k], namespaces)] = 1
+    if (kind == "last") {
+      if (name_namespace(reverted_plan[k], namespaces) in checks) FILES_CHECKED = 1
+      else FILES_UNCHECKED = 1
+    }
     if (kind != "post") continue
     template = find_template(word[2])
     pid = word[4] # the command's argument

@@ -76,7 +76,7 @@ def write_table(actions: Iterable[Action[Any]]) -> str:
 
 
 def _write_row(action: str, command: Command) -> str:
-    action_or_read = "read" if command.role == "read" and not command.target else action
+    action_or_read = "read" if command.role == "read" and not command.target else command.rule or action
     proof_template, expected_output = command.proof
     encoded_template = _encode_template(command.template)
     proof = _encode_template(proof_template)

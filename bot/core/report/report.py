@@ -259,6 +259,8 @@ class HostReport(FrozenModel):
     """Kernel settings by `netns-label key`, to find drift and to compare hosts of a group. Not part of the document."""
     unclear: tuple[str, ...] = Field(default=(), exclude=True)
     """Fingerprints of findings that peers or one sample leave undecided. They are not reported, but stay open."""
+    has_compared_changes: bool = Field(default=False, exclude=True)
+    """Whether `findings` has every lost change of the host."""
     not_root: str = ""
     """Why the host was read without root, and how to allow it; empty if it was read as root."""
     failure: HostFailure | None = None

@@ -6,7 +6,9 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
+from bot.core.change.applied_state import Persistence
 from bot.core.change.approval import FINAL_STATES, ChangeRecord, ChangeState, Effect, is_in_progress
+from bot.core.change.approval.record import Loss
 from bot.core.change.sequence import list_irreversible_steps
 from bot.core.change.wording import UNFINISHED
 from bot.core.timestamps import parse_timestamp
@@ -59,6 +61,7 @@ class Phase(StrEnum):
     DOWN = "down", "applied, but the service is down"
     UNNEEDED = "unneeded", "not run, no longer needed"
     PARTLY_ROLLED_BACK = "partly-undone", "partly rolled back"
+    LOST = "lost", "lost, no longer in effect"
 
 
 NOT_STARTED = frozenset({Phase.PENDING, Phase.HALTED, Phase.APPROVED, Phase.WAITING})
@@ -67,7 +70,7 @@ ACTIVE_PHASES = NOT_STARTED | {Phase.RUNNING, Phase.RUNNING_NEXT_STEP, Phase.CHE
 SETTLED_STATES = (ChangeState.DONE, ChangeState.FAILED, ChangeState.STALE, ChangeState.REVERTED)
 """The states of a change that was sent, and whose outcome is known."""
 _SUCCESSFUL_PHASES = frozenset({Phase.FIXED, Phase.APPLIED, Phase.ROLLBACK_DONE})
-_COMPLETED_PHASES = _SUCCESSFUL_PHASES | {Phase.RECURRED}
+_COMPLETED_PHASES = _SUCCESSFUL_PHASES | {Phase.RECURRED, Phase.LOST}
 _ROLLED_BACK_PHASES = frozenset({Phase.ROLLED_BACK, Phase.PARTLY_ROLLED_BACK})
 _PHASE_BY_EFFECT = {
     Effect.NOT_CHECKED: Phase.CHECKING,
@@ -105,6 +108,8 @@ class ChangeStatus:
     """The later step that needs a decision, or the follow-up that was proposed."""
     partly_applied: bool = False
     """Whether a step without a rollback is still applied after the others were rolled back."""
+    loss: Loss | None = None
+    """Set if one of its steps is no longer in effect."""
 
     @property
     def label(self) -> str:
@@ -132,7 +137,8 @@ class ChangeStatus:
         if not hosts:
             other_hosts = [HostOutcome(other.host) for other in change.others]
             hosts = (HostOutcome(change.host, phase=self.phase), *other_hosts)
-        return {"status": self.label, "hosts": {host.host: host.label for host in hosts}}
+        loss = {"loss": self.loss.model_dump()} if self.loss else {}
+        return {"status": self.label, "hosts": {host.host: host.label for host in hosts}, **loss}
 
     def describe_hosts(self) -> str:
         by_label: dict[str, list[str]] = {}
@@ -158,6 +164,9 @@ def change_status(record: ChangeRecord, related: Records, now: datetime, halt_re
         latest_record = successor
     if phase is Phase.NEEDS_NEXT_STEP and find_phase(latest_record, now) is Phase.FIXED:
         phase = Phase.FIXED_LATER
+    loss = next((step.loss for step in list_applied_records(record, related) if step.is_lost), None)
+    if loss and record.state is ChangeState.DONE:
+        phase = Phase.LOST
     if change.others and record.state in SETTLED_STATES and is_finished(record):
         hosts = _list_hosts(record, related, now)
     else:
@@ -177,7 +186,25 @@ def change_status(record: ChangeRecord, related: Records, now: datetime, halt_re
         irreversible_steps = []
     partly_applied = any(step and step.state is ChangeState.DONE for step in irreversible_steps)
     next_step = blocked_step or related.get(record.follow_up or "")
-    return ChangeStatus(record, phase, hosts, next_step, partly_applied)
+    return ChangeStatus(record, phase, hosts, next_step, partly_applied, loss)
+
+
+def list_applied_records(record: ChangeRecord, related: Records) -> list[ChangeRecord]:
+    """The applied steps of a change on its first host."""
+    steps = (record, *(related[step.change] for step in record.change.later if step.change in related))
+    return [step for step in steps if step.state is ChangeState.DONE]
+
+
+def describe_loss(loss: Loss | None) -> str:
+    if loss is None:
+        return ""
+    return f"{loss.reason} (dismissed by {loss.dismissed_by})" if loss.dismissed_by else loss.reason
+
+
+def label_with_persistence(status: ChangeStatus, persistence: Mapping[str, Persistence]) -> str:
+    """The status in a list: "fixed, temporary"."""
+    mark = "superseded" if status.record.superseded_by else persistence.get(status.record.change.id)
+    return status.label if mark in (None, Persistence.LOST) else f"{status.label}, {mark}"
 
 
 def describe_wait(record: ChangeRecord, related: Records) -> str:
@@ -192,7 +219,9 @@ def list_related(record: ChangeRecord) -> list[str]:
     covered_ids = [step.change for step in record.change.later] + [other.change for other in record.change.others]
     covered_ids += [other.reverts for other in record.change.others]
     return [
-        change_id for change_id in (*covered_ids, record.follow_up, record.replaced_by, record.reverted_by) if change_id
+        change_id
+        for change_id in (*covered_ids, record.follow_up, record.replaced_by, record.reverted_by, record.superseded_by)
+        if change_id
     ]
 
 
@@ -205,6 +234,8 @@ def find_phase(record: ChangeRecord, now: datetime, halt_reason: str = "") -> Ph
         return Phase.HALTED
     if is_in_progress(record):
         return Phase.RUNNING_NEXT_STEP
+    if record.is_lost:
+        return Phase.LOST
     if is_unfinished(record) and record.effect is not Effect.DOWN:
         return Phase.ROLLBACK_UNFINISHED if record.change.reverts else Phase.UNFINISHED
     is_completed_rollback = record.change.reverts and record.effect is not Effect.DOWN
@@ -248,7 +279,7 @@ def is_finished(record: ChangeRecord) -> bool:
 
 def has_succeeded(record: ChangeRecord) -> bool:
     """Whether a rollout may continue after this finished change. A rollback has no effect to measure."""
-    if record.state is not ChangeState.DONE or record.effect is Effect.DOWN:
+    if record.state is not ChangeState.DONE or record.effect is Effect.DOWN or record.is_lost:
         return False
     return not is_unfinished(record) if record.change.reverts else record.effect in GOOD_EFFECTS
 

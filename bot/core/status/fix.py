@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.core.change.approval import ChangeRecord, is_in_progress
+from bot.core.change.approval import ChangeRecord, ChangeState, is_in_progress
 from bot.core.report.verdict import FindingRef
-from bot.core.status.change import Phase, Records, find_phase
+from bot.core.status.change import Phase, Records, find_phase, list_applied_records
 from bot.core.timestamps import EPOCH, parse_timestamp
 
 
@@ -40,6 +40,8 @@ class FixStage(StrEnum):
     """Applied, but no client was seen."""
     UNNEEDED = "unneeded"
     """The problem was no longer found, so nothing was done."""
+    NOT_IN_EFFECT = "not-in-effect"
+    """Applied, but undone since, as by a reboot."""
 
 
 _STAGE_BY_PHASE: Mapping[Phase, FixStage] = {
@@ -50,6 +52,7 @@ _STAGE_BY_PHASE: Mapping[Phase, FixStage] = {
     Phase.UNKNOWN: FixStage.OUTCOME_UNKNOWN,
     Phase.DENIED: FixStage.DENIED,
     Phase.FAILED: FixStage.FAILED,
+    Phase.LOST: FixStage.NOT_IN_EFFECT,
     Phase.DOWN: FixStage.DOWN,
     Phase.UNNEEDED: FixStage.UNNEEDED,
     Phase.APPLIED: FixStage.UNCONFIRMED,
@@ -101,7 +104,15 @@ def follow_fix(change: str, records: Mapping[str, ChangeRecord], now: datetime) 
         return FixProgress(stage if is_being_measured else FixStage.RUNNING, record, tuple(earlier_steps))
     latest_record = records.get(record.reverted_by or "", record)
     at = parse_timestamp(latest_record.measured_at or latest_record.settled_at or latest_record.change.created)
-    return FixProgress(_find_stage(record, now), record, tuple(earlier_steps), at)
+    for step in (
+        *earlier_steps,
+        *list_applied_records(record, records),
+        *filter(None, [records.get(record.superseded_by)]),
+    ):
+        if step.loss and not step.loss.is_quiet and step.state is ChangeState.DONE:
+            return FixProgress(FixStage.NOT_IN_EFFECT, step, at=parse_timestamp(step.loss.at))
+    # A quiet loss, such as a pruned server that has recovered, does not reopen the finding.
+    return FixProgress(_find_stage(record.model_copy(update={"loss": None}), now), record, tuple(earlier_steps), at)
 
 
 def first_changes(records: Sequence[ChangeRecord]) -> Sequence[ChangeRecord]:

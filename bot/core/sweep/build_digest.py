@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import asdict
+from datetime import datetime
 
 from bot.core.faults.fault import HOST_UNREAD
 from bot.core.faults.lifecycle import PRESENT_STAGES
@@ -14,8 +15,9 @@ from bot.core.sweep.digest_input import DigestInput
 from bot.core.sweep.digest_lines import build_items, list_open_causes
 from bot.core.sweep.suppression import Suppression, find_suppression
 from bot.core.sweep.updates import FaultUpdate, collect_updates, fault_key
-from bot.core.text import sanitize_text
+from bot.core.text import format_count, sanitize_text
 
+MAX_DRAINED_LINES = 5
 HEAT_MAP_COLUMNS = 24
 """Number of runs in the heat map, including the current one."""
 
@@ -31,6 +33,9 @@ def build_digest(context: DigestInput) -> Digest:
     unknown_groups, readable_again = _group_unknown_hosts(context.report, updates_to_post)
     notifications = tuple(_make_notification(context, update) for update in recorded_updates)
     missed_run_lines = () if context.quiet_reason or context.rate_cap_reason else context.missed
+    last_reminded = context.previous_digest.drains_reminded if context.previous_digest else None
+    has_reminder = any(update.kind is UpdateKind.REMIND for update in updates_to_post)
+    drained_lines = _remind_of_drains(context, last_reminded, has_reminder=has_reminder)
     return Digest(
         sweep=context.sweep.name,
         due=context.due,
@@ -52,8 +57,27 @@ def build_digest(context: DigestInput) -> Digest:
             for host in context.report.hosts
         },
         heard=notifications,
-        quiet=not (items or readable_again or missed_run_lines or any(group.news for group in unknown_groups)),
+        drained=drained_lines,
+        drains_reminded=context.now if drained_lines else last_reminded,
+        quiet=not (
+            items or drained_lines or readable_again or missed_run_lines or any(group.news for group in unknown_groups)
+        ),
     )
+
+
+def _remind_of_drains(context: DigestInput, last_reminded: datetime | None, *, has_reminder: bool) -> tuple[str, ...]:
+    """A drain is no fault, but is easily forgotten. It joins the reminder of faults, or gets one of its own."""
+    servers = [server for server in context.drained if server.host not in context.maintenance]
+    if not servers or context.quiet_reason or context.rate_cap_reason:
+        return ()
+    oldest = min(server.since for server in servers)
+    waited = context.now - max(oldest, last_reminded or oldest)
+    if not has_reminder and waited.total_seconds() < context.sweep.tuning.remind_after:
+        return ()
+    lines = [f"{item.host}: {item.server} is still drained. To end that: rollback {item.change}" for item in servers]
+    if omitted := lines[MAX_DRAINED_LINES:]:
+        return (*lines[:MAX_DRAINED_LINES], f"Also still drained: {format_count(len(omitted), 'other server')}")
+    return tuple(lines)
 
 
 def _make_notification(context: DigestInput, update: FaultUpdate) -> FaultNotification:

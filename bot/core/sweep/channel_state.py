@@ -96,7 +96,7 @@ def reduce_digest(digest: Digest, notifications: Sequence[FaultNotification]) ->
         host for host in digest.sighted if (host, unreadable_host_fingerprint(host)) not in superseded_keys
     )
     has_new_unknown_hosts = any(group.news for group in unknown_groups)
-    has_updates = any((items, readable_again, digest.missed, has_new_unknown_hosts))
+    has_updates = any((items, readable_again, digest.missed, digest.drained, has_new_unknown_hosts))
     return digest.model_copy(
         update={
             "items": tuple(items),

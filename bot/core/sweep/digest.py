@@ -160,6 +160,10 @@ class Digest(FrozenModel):
     heard: tuple[FaultNotification, ...] = ()
     """What the channel learns from this digest, fault by fault. The store keeps it as notified."""
     quiet: bool = False
+    drained: tuple[str, ...] = Field(default=(), exclude_if=lambda lines: not lines)
+    """Reminders of the real servers that are still drained, as text."""
+    drains_reminded: datetime | None = Field(default=None, exclude_if=lambda at: at is None)
+    """When a digest of this sweep last had them."""
 
     def shorten(self) -> "Digest":
         return self.model_copy(update=EMPTY_LARGE_FIELDS)

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from bot.core.change.applied_state import DrainedServer
 from bot.core.faults.fault import Fault
 from bot.core.faults.silence import Silence
 from bot.core.hosts.host import Host
@@ -40,3 +41,4 @@ class DigestInput:
     statuses: Mapping[str, Sequence[Status]] = field(default_factory=dict)
     moved: tuple[MovedMeasure, ...] = ()
     missed: tuple[str, ...] = ()
+    drained: Sequence[DrainedServer] = ()

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from bot.core.faults import silence
 from bot.core.faults.equivalence import DESTINATION_KEYS, is_same_problem
 from bot.core.faults.events import list_occurrences
-from bot.core.faults.fault import NETDIAG_PLAYBOOK, SETTING_CHANGED, Fault, FaultStage
+from bot.core.faults.fault import CHANGE_LOST, NETDIAG_PLAYBOOK, SETTING_CHANGED, Fault, FaultStage
 from bot.core.faults.lifecycle import PRESENT_STAGES
 from bot.core.report.report import SEVERITY_RANK, Period, Severity
 from bot.core.report.subject import CAUSE
@@ -139,7 +139,8 @@ def _build_open_cause(context: DigestInput, faults: Sequence[Fault], symptoms: _
 
 def _line_key(fault: Fault) -> _LineKey:
     """Hosts may differ in the figures of their impact, but not in an address, a port or a name."""
-    impact = fault.summary if fault.id == SETTING_CHANGED else strip_figures(fault.harm)
+    exact_impacts = {SETTING_CHANGED: fault.summary, CHANGE_LOST: fault.harm}
+    impact = exact_impacts.get(fault.id) or strip_figures(fault.harm)
     return fault.playbook, fault.id, impact, *(fault.subject.get(key, "") for key in DESTINATION_KEYS)
 
 

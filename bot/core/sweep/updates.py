@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from bot.core.faults.equivalence import has_own_subject, is_same_problem
-from bot.core.faults.fault import ENDED_STAGES, HOST_UNREAD, NETDIAG_PLAYBOOK, Fault, FaultStage, Notified
+from bot.core.faults.fault import CHANGE_LOST, ENDED_STAGES, HOST_UNREAD, NETDIAG_PLAYBOOK, Fault, FaultStage, Notified
 from bot.core.faults.lifecycle import PRESENT_STAGES, FaultTuning
 from bot.core.report.report import SEVERITY_RANK, Severity
 from bot.core.sweep.digest import UpdateKind
@@ -281,7 +281,7 @@ def is_covered_by_cause(fault: Fault, known_faults: Mapping[FaultKey, Fault]) ->
 
 
 def _may_remind(context: DigestInput, fault: Fault) -> bool:
-    if fault.id == CHANGED:  # a single event needs no reminder
+    if fault.id in (CHANGED, CHANGE_LOST):  # a single event needs no reminder
         return False
     is_open = fault.stage is FaultStage.OPEN or (fault.stage is FaultStage.RESOLVING and not fault.hold)
     meets_threshold = not _is_worse(Severity(context.sweep.tuning.least), fault.severity)

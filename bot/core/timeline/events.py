@@ -190,6 +190,7 @@ LOGGED_KINDS: Mapping[str, EventKind] = {
             *("VoteCast", "VoteRevoked", "VotesVoided", "ApprovalRefused", "ChangeDelayed", "ClaimReleased"),
             *("IntentWritten", "ChangeSettled", "ChangeSettledByHand", "OutcomeUnknown", "OutcomeStillUnknown"),
             *("EffectObserved", "ChangeReverted", "RolloutStopped", "ChangesHalted", "ResumeAsked", "ChangesResumed"),
+            *("ChangeLost", "ChangeInEffect", "LossDismissed"),
         ),
         EventKind.CHANGE,
     ),

@@ -27,6 +27,8 @@ class AppliedSetting:
     requester: str
     voters: str
     at: str
+    lost_at: str = ""
+    """When its loss was reported."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +43,11 @@ class ChangedSetting:
     value: str
     since: datetime
     applied_by: AppliedSetting | None = None
+
+
+def was_just_lost(setting: AppliedSetting, now: datetime) -> bool:
+    """Whether a changed value may be the loss itself. The run that finds it stores the value when it ends."""
+    return bool(setting.lost_at) and now - parse_timestamp(setting.lost_at) < REPORT_DURATION + timedelta(hours=1)
 
 
 def may_have_changed(setting: KernelSetting, current: Mapping[str, str]) -> bool:
@@ -87,7 +94,10 @@ def list_applied_settings(records: Iterable[ChangeRecord]) -> Sequence[AppliedSe
         change = record.change
         if change.action != "sysctl.set" or record.state not in (ChangeState.DONE, ChangeState.UNKNOWN):
             continue
-        namespace_values = [(check.namespace, check.expect) for check in change.plan.verify if check.namespace]
+        guards = [check for check in change.plan.precondition if check.guard]  # the value that was made permanent
+        namespace_values = [
+            (check.namespace, check.expect) for check in (*change.plan.verify, *guards) if check.namespace
+        ]
         settings += [
             AppliedSetting(
                 host=change.host,
@@ -97,6 +107,7 @@ def list_applied_settings(records: Iterable[ChangeRecord]) -> Sequence[AppliedSe
                 requester=change.requester,
                 voters=record.voters,
                 at=record.settled_at or record.intent_at or change.created,
+                lost_at=record.loss.at if record.loss and not record.loss.is_quiet else "",
             )
             for namespace, value in namespace_values or read_sysctl_checks(change)
         ]
@@ -111,7 +122,8 @@ def attribute_netdiag_changes(
     for record in sorted(records, key=lambda record: record.intent_at or ""):
         params = record.change.with_
         kind = record.change.action.partition(".")[0]
-        check = record.change.plan.verify[-1]
+        checks = record.change.plan.verify
+        check = next((check for check in checks if check.namespace), checks[-1])
         entry_key = " ".join(str(params.get(name)) for name in KEY_PARAMS_BY_KIND.get(kind, ()))
         sent_at = record.intent_at or record.change.created
         for index, change in enumerate(changes):

@@ -7,7 +7,7 @@ from types import MappingProxyType
 from bot.core.lean_model import intern_value
 from bot.core.report.report import Finding, HostReport, Severity, Status, UndecidedFinding
 from bot.core.trends import outliers
-from bot.core.trends.drift import AppliedSetting, ChangedSetting, find_changed_settings
+from bot.core.trends.drift import AppliedSetting, ChangedSetting, find_changed_settings, was_just_lost
 from bot.core.trends.finding_kinds import CHANGED, LIMIT_FORECAST, OUTLIER, SETTING_DIFFERS, make_trend_finding
 from bot.core.trends.history import KernelSetting, TrendHistory
 from bot.core.trends.limit_forecasts import find_limit_forecasts
@@ -138,8 +138,13 @@ def _find_setting_changes(
     now: datetime,
     applied_settings: Sequence[AppliedSetting],
 ) -> Iterator[Finding]:
+    # The loss of an approved value is reported as such, and stays quiet once it is dismissed.
+    lost_keys = {
+        setting.key for setting in applied_settings if setting.host == host.host and was_just_lost(setting, now)
+    }
     for drift in find_changed_settings(host.host, host.settings, stored_settings, applied_settings, now):
-        yield _setting_change_finding(host.host, drift)
+        if drift.applied_by or drift.key not in lost_keys:
+            yield _setting_change_finding(host.host, drift)
 
 
 def _setting_change_finding(host: str, drift: ChangedSetting) -> Finding:

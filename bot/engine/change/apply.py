@@ -140,6 +140,7 @@ async def _withhold_fix(context: ChangeContext, record: ChangeRecord, need: Need
 
 async def _prepare_verification(context: ChangeContext, host: Host, change: Change) -> str | None:
     """Returns a reason if the change should be retried later."""
+    await context.state_index.refresh()
     await store_old_sockets(context, host, change)
     reason = await store_baselines(context, host, change)
     return f"netdiag could not read the service's listeners: {reason}" if reason else None

@@ -21,6 +21,7 @@ from bot.core.report.report import Finding
 from bot.core.report.request import RunProgress
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import VisitResult
+from bot.engine.change.lasting.index import StateIndex
 from bot.engine.current_policy import current_policy
 from bot.engine.kubernetes import Kubernetes
 from bot.engine.ports import value_kinds
@@ -107,6 +108,10 @@ class ChangeContext:
     @property
     def error_summary(self) -> str:
         return "; ".join(dict.fromkeys(self.errors.values()))
+
+    @property
+    def state_index(self) -> StateIndex:
+        return StateIndex(self.store, self.actions, self.clock)
 
     def host(self, name: str) -> Host:
         """Raises RequestError if the host has left the inventory."""

@@ -37,6 +37,7 @@ async def verify_effect(context: ChangeContext, record: ChangeRecord, *, abort_r
         await context.store.transact(
             change.reverts, lambda current: mark_reverted(current, rollback_id, context.clock.now(), explanation=reason)
         )
+    await context.state_index.refresh()
     if change.later and not abort_reason:
         return record
     assessment = Assessment(context, record, await list_applied_steps(context, change))

@@ -38,7 +38,7 @@ async def propose_offers(  # noqa: PLR0917
     `pending` are returned unchanged.
     """
     proposals: dict[str, Proposal] = {}
-    causes = [finding for finding in findings if finding.explained_by is None]
+    causes = [finding for finding in findings if finding.explained_by is None and finding.playbook in playbooks]
     open_steps = await _list_open_steps(change_service, host) if causes else ()
     for finding in causes:
         revision = playbooks[finding.playbook].revision

@@ -8,8 +8,10 @@ host, and the first result that is stored wins, so it needs no claim.
 """
 
 import asyncio
+from collections.abc import Collection
 from datetime import timedelta
 
+from bot.core.change.applied_state import IN_EFFECT
 from bot.core.change.approval import (
     IN_FLIGHT_STATES,
     RECHECK_DELAY,
@@ -20,9 +22,13 @@ from bot.core.change.approval import (
     record_recheck,
 )
 from bot.core.timestamps import parse_timestamp
+from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.assessment import Assessment
 from bot.engine.change.context import ChangeContext
+from bot.engine.change.lasting.compare import CONTEXT_PROBES
+from bot.engine.change.lasting.watch import StateWatch
 from bot.engine.change.sequence import find_first_step, read_steps
+from bot.engine.diagnosis.observe import QUICK_WINDOW_SECONDS
 
 RETRY_PERIOD = timedelta(minutes=15)
 """How long an inconclusive recheck is repeated before it is recorded as such."""
@@ -57,6 +63,9 @@ async def _recheck_fix(context: ChangeContext, first: ChangeRecord) -> None:
     steps = [step for step in await read_steps(context, first) if step.state is ChangeState.DONE]
     state = await Assessment(context, first, [step.change for step in steps], is_recheck=True).run()
     effect, note = state.effect, state.note
+    is_in_effect = await _compare_state(context, first.change.host, {step.change.id for step in steps}, state.snapshot)
+    if effect in (Effect.RESOLVED, Effect.NOT_MEASURED) and not is_in_effect:
+        effect, note = Effect.UNKNOWN, "the change was not found to be in effect"
     if effect is Effect.UNKNOWN and _age(context, first) < RECHECK_DELAY + RETRY_PERIOD:
         return
     # The first step is stored last, so that the recheck is repeated if this process dies in between.
@@ -64,6 +73,24 @@ async def _recheck_fix(context: ChangeContext, first: ChangeRecord) -> None:
         await context.store.transact(
             step.change.id, lambda current: record_recheck(current, effect, note, context.clock.now())
         )
+
+
+async def _compare_state(
+    context: ChangeContext, host_name: str, change_ids: Collection[str], snapshot: Snapshot | None
+) -> bool:
+    """Record any loss, and return whether the host was seen to have all that these changes have left."""
+    host = context.inventory.hosts.get(host_name)
+    watch = StateWatch(context, dict(await context.state_index.read(host_name)))
+    states = [state for state in watch.list_states(host_name) if state.change in change_ids]
+    if host is None or not states:
+        return not states
+    readings = await watch.compare(host, snapshot) if snapshot else {}
+    if not all(map(readings.get, states)):  # a path test, for one, does not read them
+        probes = watch.list_probes(host_name)
+        names = [*CONTEXT_PROBES, *(probe.name for probe in probes)]
+        visit = await context.observer.visit_with(host, names, variants=probes, window=QUICK_WINDOW_SECONDS)
+        readings = await watch.compare(host, visit) if isinstance(visit, Snapshot) else {}
+    return all(readings.get(state) == IN_EFFECT for state in states)
 
 
 async def _is_being_changed(context: ChangeContext, host: str) -> bool:

@@ -47,9 +47,14 @@ MAX_TARGETS = 100
 
 
 async def request_direct_change(
-    context: ChangeContext, change_request: DirectChangeRequest, account: AccountStatus, run: str
+    context: ChangeContext,
+    change_request: DirectChangeRequest,
+    account: AccountStatus,
+    run: str,
+    *,
+    then: Offer | None = None,
 ) -> ChangeRecord:
-    """Propose a change or return an equivalent open one.
+    """Propose a change or return an equivalent open one. `then` is a further step on the same card.
 
     Raises RequestError, NotProposed, ConfigError, StoreUnavailable.
     """
@@ -76,6 +81,8 @@ async def request_direct_change(
         finding, offer = await compute(
             is_large_visit(snapshot), _find_symptom, playbooks, action, requested_offer, snapshot
         )
+        if then:
+            offer = offer.model_copy(update={"then": then})
         if finding is not NO_FINDING:
             revision = context.playbooks[finding.playbook].revision
         else:

@@ -66,6 +66,7 @@ async def draft_rollback(
         return Refused(f"{applied_steps[0].plan.summary} is irreversible")
     if reason := explain_unsafe_rollbacks(context, applied_steps):
         return Refused(reason)
+    applied_steps = [*applied_steps, *await _list_persisting_changes(context, applied_steps)]
     host = context.host(applied_steps[0].host)
     conditions = await context.read_conditions(host)
     requester = find_person(conditions.policy, account.actor) or account.actor.key
@@ -90,6 +91,19 @@ async def draft_rollback(
     return note_rollback_refusal(context, draft, conditions)
 
 
+async def _list_persisting_changes(context: ChangeContext, steps: Sequence[Change]) -> list[Change]:
+    """The later changes that made these permanent. Their files would bring the values back at the next boot."""
+    changes = []
+    for step in steps:
+        record = await context.store.get(step.id)
+        successor = await context.store.get(record.superseded_by) if record and record.superseded_by else None
+        if successor and successor.state is ChangeState.DONE and not successor.change.plan.lasting:
+            params = successor.change.with_
+            if params.get("persist") and params["value"] == step.with_.get("value"):
+                changes.append(successor.change)
+    return changes
+
+
 async def submit_rollback(context: ChangeContext, draft: Change, original: ChangeRecord, account: AccountStatus) -> str:
     """Store a rollback, and return its ID or that of an equivalent open one. Raises RequestError if it is refused."""
     proposal = await submit_change(context, draft, account.actor, run=original.run, finding=None)
@@ -112,6 +126,12 @@ async def _draft_possible_rollback(
         if isinstance(facts, NetnsFacts):
             draft = build([step.model_copy(update={"plan": reenter_namespace(step.plan, facts)}) for step in applied])
             reason = await find_failed_precondition(context, host, draft, reverted)
+    action = context.actions.get(reverted.action)
+    if reason and action and action.reduce_plan and (plan := action.reduce_plan(reverted.plan)):
+        # The later steps, such as a restart, would have nothing to activate.
+        reduced_draft = build([reverted.model_copy(update={"plan": plan, "later": ()})])
+        if not await find_failed_precondition(context, host, reduced_draft, reverted):
+            return reduced_draft
     return Refused(reason) if reason else draft
 
 

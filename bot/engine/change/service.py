@@ -116,6 +116,21 @@ class ChangeService(ChangeContext):
             rollback_id = await propose_revert(self, await read_steps(self, first_step), account)
         return await self.get_record(rollback_id)
 
+    async def make_permanent(self, change_id: str, account: AccountStatus, run: str) -> Sequence[ChangeRecord]:
+        from bot.engine.change.repeat import request_permanence
+
+        return await request_permanence(self, await self.get_record(change_id), account, run)
+
+    async def reapply(self, change_id: str, account: AccountStatus, run: str) -> Sequence[ChangeRecord]:
+        from bot.engine.change.repeat import request_again
+
+        return await request_again(self, await self.get_record(change_id), account, run)
+
+    async def dismiss(self, change_id: str, account: AccountStatus) -> Sequence[ChangeRecord]:
+        from bot.engine.change.repeat import dismiss_losses
+
+        return await dismiss_losses(self, await self.get_record(change_id), account)
+
     async def apply_approved(self) -> None:
         from bot.engine.change import worker
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import structlog
 
-from bot import __version__
+from bot import __version__, actions
 from bot.core.diagnosis.checks import collect_unread_parts
 from bot.core.diagnosis.retained_visit import probes_to_keep
 from bot.core.hosts.host import Host, Inventory, Transport
@@ -18,7 +18,10 @@ from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook, list_visit_probes
 from bot.core.report.report import HostReport
 from bot.core.report.request import RunRequest
+from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
+from bot.engine.change.lasting.compare import CONTEXT_PROBES, list_state_probes
+from bot.engine.change.lasting.index import StatesByHost, read_watched
 from bot.engine.diagnosis.compare import ComparingReader
 from bot.engine.diagnosis.expected_paths import ExpectedPaths
 from bot.engine.diagnosis.observe import SLOW_VISIT_SECONDS, Observer, diagnose_host
@@ -98,6 +101,7 @@ class BatchReader:
     _evaluation_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     _cached_reader: tuple[str, Mapping[str, Host], ExpectedPaths] | None = None
     """The last run's id, the inventory's hosts at that time, and the run's host reader."""
+    _watched: StatesByHost = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         self._slots = Slots(self.concurrency, SLOW_VISIT_SECONDS)
@@ -111,7 +115,9 @@ class BatchReader:
         playbooks = [pinned_reader.playbooks[name] for name in batch.playbooks if name in pinned_reader.playbooks]
         playbooks_match = {playbook.name: hash_playbook(playbook) for playbook in playbooks} == batch.playbooks
         reader = ComparingReader(
-            self._get_reader(batch.run, pinned_reader.inventory, playbooks), TotalsLoader(self.history), batch.sweep
+            await self._get_reader(batch.run, pinned_reader.inventory, playbooks),
+            TotalsLoader(self.history),
+            batch.sweep,
         )
         hosts = {name: host for name in batch.hosts if (host := pinned_reader.inventory.hosts.get(name))}
         hashes = hash_hosts(hosts.values(), pinned_reader.inventory)
@@ -123,7 +129,11 @@ class BatchReader:
             tasks.create_task(self._read(reader, hosts[name], playbooks, batch.params, slot_acquired, on_result))
             await slot_acquired.wait()
 
-    def _get_reader(self, run: str, inventory: Inventory, playbooks: Iterable[Playbook]) -> ExpectedPaths:
+    def _list_state_probes(self, host: str) -> list[Probe[Any]]:
+        """The leader compares their facts with the host's applied changes."""
+        return list_state_probes(self._watched[host], actions.catalog()) if host in self._watched else []
+
+    async def _get_reader(self, run: str, inventory: Inventory, playbooks: Iterable[Playbook]) -> ExpectedPaths:
         """The run's host reader. All batches of a run share it, because it limits the number of path tests."""
         if self._cached_reader is not None:
             cached_run, cached_hosts, reader = self._cached_reader
@@ -132,7 +142,8 @@ class BatchReader:
         service = LazyPathService(inventory, self.playbooks, self.observer, self.observer.clock, self.concurrency)
         request = RunRequest(Actor("schedule", ""), "")
         plan = PlannedRun(run, request, (), tuple(playbooks), self.observer.clock.now())
-        reader = ExpectedPaths.of(service, self.store, self.history, plan)
+        self._watched = await read_watched(self.store)
+        reader = ExpectedPaths.of(service, self.store, self.history, plan, self._list_state_probes)
         self._cached_reader = run, inventory.hosts, reader
         return reader
 
@@ -154,17 +165,21 @@ class BatchReader:
                     async with self._evaluation_lock:
                         await asyncio.sleep(0)
                         report = diagnose_host(host, visit, playbooks, params)
-                    result = drop_unneeded_facts(visit, report, playbooks), report
+                    state_probes = [probe.name for probe in self._list_state_probes(host.name)]
+                    kept_probes = [*state_probes, *CONTEXT_PROBES] if state_probes else []
+                    result = drop_unneeded_facts(visit, report, playbooks, kept_probes), report
             except Exception:  # the leader retries the host and reports the error
                 log.exception("worker.host.failed", host=host.name)
             await on_result(host.name, result)
 
 
-def drop_unneeded_facts(snapshot: Snapshot, report: HostReport, playbooks: Iterable[Playbook]) -> Snapshot:
+def drop_unneeded_facts(
+    snapshot: Snapshot, report: HostReport, playbooks: Iterable[Playbook], kept_probes: Iterable[str] = ()
+) -> Snapshot:
     """Drop the facts that the leader does not need; see `bot.engine.ports.readers.OnVisit`."""
     if any(finding.offers for finding in report.findings):
         return snapshot
-    needed_probes = probes_to_keep(playbooks) | collect_unread_parts(snapshot).keys()
+    needed_probes = probes_to_keep(playbooks) | collect_unread_parts(snapshot).keys() | set(kept_probes)
     return replace(
         snapshot, outcomes={name: outcome for name, outcome in snapshot.outcomes.items() if name in needed_probes}
     )

@@ -6,7 +6,7 @@ so it runs once per destination.
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -40,6 +40,9 @@ CONNECT_TIME_MEASURE = "path-connect-time"
 MIN_SLOW_MS = 50.0
 """Milliseconds below which no connection is slow, so that its history is not read."""
 
+ListProbes = Callable[[str], Sequence[Probe[Any]]]
+"""Returns the probes that a host's visit needs beside those of the playbooks."""
+
 
 @dataclass(frozen=True, slots=True)
 class ExpectedPaths:
@@ -57,10 +60,15 @@ class ExpectedPaths:
     """The trace of the first failing path to each destination."""
     follower: FlowFollower | None = None
     traces: FollowedFlows = field(default_factory=dict)
+    list_extra_probes: ListProbes | None = None
 
     @staticmethod
     def of(
-        service: LazyPathService, store: StorePort, history: FleetHistory | None, plan: PlannedRun
+        service: LazyPathService,
+        store: StorePort,
+        history: FleetHistory | None,
+        plan: PlannedRun,
+        list_extra_probes: ListProbes | None = None,
     ) -> "ExpectedPaths":
         is_enabled = any(playbook.name == PLAYBOOK for playbook in plan.playbooks)
         questions = read_expected_paths(service.inventory) if is_enabled else {}
@@ -71,6 +79,7 @@ class ExpectedPaths:
             plan.request.actor,
             questions,
             follower=FlowFollower(service, store, plan.request.actor),
+            list_extra_probes=list_extra_probes,
         )
 
     @property
@@ -80,7 +89,12 @@ class ExpectedPaths:
     async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
         """Visit a host. If the probe of expected paths is wanted, test them afterwards."""
         other_probes = [name for name in probe_names if name != PROBE.name]
-        visit = await self.service.observer.visit(host, other_probes)
+        observer = self.service.observer
+        if self.list_extra_probes and (extra_probes := self.list_extra_probes(host.name)):
+            names = [*other_probes, *(probe.name for probe in extra_probes)]
+            visit = await observer.visit_with(host, names, variants=extra_probes, window=observer.window)
+        else:
+            visit = await observer.visit(host, other_probes)
         if len(other_probes) == len(probe_names) or isinstance(visit, HostFailure):
             return visit
         return replace(visit, outcomes={**visit.outcomes, PROBE.name: await self._test_paths(host)})

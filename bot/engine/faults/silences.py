@@ -7,7 +7,7 @@ from bot.core.diagnosis.finding_selector import KnownFindings
 from bot.core.errors import RequestError, suggest_name
 from bot.core.faults import silence
 from bot.core.faults.expected import close_expected_fault, is_expected_fault
-from bot.core.faults.fault import CHECKS_UNKNOWN, HOST_UNREAD
+from bot.core.faults.fault import CHANGE_LOST, CHECKS_UNKNOWN, HOST_UNREAD
 from bot.core.faults.silence import Silence, SilenceRequest
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import select_hosts
@@ -102,6 +102,7 @@ class SilenceService:
 def known_finding_ids(playbooks: Mapping[str, Playbook]) -> Iterable[str]:
     yield from HOST_FAULT_IDS
     yield from TREND_FINDING_IDS
+    yield CHANGE_LOST
     for playbook in playbooks.values():
         yield from (check.id for check in playbook.checks)
         yield from list_disabled(playbook.tuned)

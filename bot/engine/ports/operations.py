@@ -1,10 +1,11 @@
 """The interfaces that the engine implements for Slack and the terminal."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
 
+from bot.core.change.applied_state import Persistence
 from bot.core.change.approval import ChangeRecord, ChangeState, Decision
 from bot.core.change.change_request import DirectChangeRequest
 from bot.core.change.guide import Target
@@ -68,6 +69,18 @@ class Operations(Protocol):
 
     async def revert(self, change: str, account: AccountStatus, target: str = "") -> ChangeRecord:
         """Propose the rollback of an applied change on all its hosts, or on those in `target`. Raises RequestError."""
+
+    async def read_persistence(self) -> Mapping[str, Persistence]:
+        """The IDs of the changes whose state is watched, newest first, and whether that state lasts."""
+
+    async def make_permanent(self, change: str, account: AccountStatus, run: str) -> Sequence[ChangeRecord]:
+        """Propose to keep each temporary sysctl of a change over a reboot. Raises RequestError."""
+
+    async def reapply(self, change: str, account: AccountStatus, run: str) -> Sequence[ChangeRecord]:
+        """Propose each lost step of a change again. Raises RequestError."""
+
+    async def dismiss(self, change: str, account: AccountStatus) -> Sequence[ChangeRecord]:
+        """Stop reporting a lost change. Raises RequestError."""
 
     async def settle(self, change: str, account: AccountStatus, outcome: ChangeState, reason: str) -> Decision:
         """Manually settle an unknown outcome as DONE, FAILED or REVERTED. Raises RequestError."""

@@ -52,6 +52,8 @@ MAINTENANCE_NOTIFIED = _expiring(
 
 ALERT_INBOX = _permanent("alert-inbox", "a webhook delivery", "a fixed number of reused slots")
 ALERT_INDEX = _permanent("alert-index", "InboxIndex", "the alerts in progress")
+APPLIED_CURSOR = _permanent("applied-cursor", "{serial, inherited}", "how far `applied-state` has followed the changes")
+APPLIED_STATE = _permanent("applied-state", "{host, states}", "what the changes of a host have left on it")
 BACKUP = _permanent("backup", "the last backup", "for `netdiag doctor`")
 CARD = _permanent("card", "CardReceipt", "the card of a change, so that its buttons keep working")
 EFFECT = _permanent("effect", "{owner, at}", "who checked the effect of a change, so that it is checked once")

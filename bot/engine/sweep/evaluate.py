@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import takewhile
 
+from bot.core.change.applied_state import DrainedServer
 from bot.core.faults.fault import Fault
 from bot.core.faults.lifecycle import update_removed_fault
 from bot.core.faults.silence import Silence
@@ -65,6 +66,8 @@ class RunEvaluator:
         plan: PlannedRun,
         hosts: Sequence[HostReport],
         snapshots: Mapping[str, Snapshot],
+        *,
+        drained: Sequence[DrainedServer] = (),
     ) -> tuple[SweepRun | None, Report]:
         """Evaluate and store a run. Returns the run, or None if another process took it over, and its report."""
         compared_at = self.clock.now()
@@ -76,7 +79,7 @@ class RunEvaluator:
             report = build_report(plan, hosts, at)
             all_faults, modified_faults = await self._update_faults(sweep, plan, report, at, silences)
             digest_input = await self._collect_digest_input(sweep, sweep_run, plan, report, all_faults, at)
-            digest = build_digest(replace(digest_input, moved=moved_measures))
+            digest = build_digest(replace(digest_input, moved=moved_measures, drained=drained))
             digest = add_canaries(digest, _faults_with_offers(report, snapshots))
             report = await self._propose_changes(plan, report, digest, snapshots)
             if sweep.channel:  # stored first, so that a stored digest always has its evidence

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 
 import structlog
 
+from bot.core.change.applied_state import DrainedServer
 from bot.core.hosts.host import Host, Inventory
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
@@ -24,6 +25,7 @@ from bot.core.text import format_count
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.packed_snapshot import pack_snapshot
 from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.engine.change.lasting.watch import StateWatch
 from bot.engine.change.offers import list_planning_probes
 from bot.engine.change.recovery import close_after_diagnosis
 from bot.engine.change.service import ChangeService
@@ -151,13 +153,17 @@ class Sweeper:
             self.concurrency,
             changes=RecentChanges(config_history),
         )
-        path_reader = ExpectedPaths.of(service, self.store, self.fault_history.history, plan)
+        watch = await StateWatch.of(self.change_service, plan.hosts)
+        drained: list[DrainedServer] = []
+        path_reader = ExpectedPaths.of(service, self.store, self.fault_history.history, plan, watch.list_probes)
 
         async def on_report(host: Host, visit: VisitResult, report: HostReport) -> HostReport:
             report = await config_history.add_evidence(host, await path_reader.find_causes(host, report))
             if isinstance(visit, Snapshot) and any(finding.offers for finding in root_causes(report)):
                 # A change may be proposed from it.
                 snapshots[host.name] = await compute(is_large_visit(visit), pack_snapshot, visit, planning_probes)
+            drained.extend(watch.list_drained_servers(host.name, visit))
+            await watch.on_visit(host, visit)
             return report
 
         reporter = ProgressReporter(self.notifier, sweep, location, on_progress)
@@ -174,8 +180,12 @@ class Sweeper:
                 sweep=sweep.name,
             )
             progress_task.cancel()
-        host_reports = await attribute_reports(self.observer, plan, path_reader.link_causes(host_reports))
-        evaluated_run, report = await self._store_result(sweep, run, plan, host_reports, snapshots, on_progress)
+        host_reports = await attribute_reports(
+            self.observer, plan, watch.add_losses(path_reader.link_causes(host_reports))
+        )
+        evaluated_run, report = await self._store_result(
+            sweep, run, plan, host_reports, snapshots, drained, on_progress
+        )
         if evaluated_run is None:
             log.warning("sweep.taken.over", sweep=sweep.name, due=format_timestamp(run.due))
             return run
@@ -191,6 +201,7 @@ class Sweeper:
         plan: PlannedRun,
         hosts: Sequence[HostReport],
         snapshots: Mapping[str, Snapshot],
+        drained: Sequence[DrainedServer],
         on_progress: Callable[[RunProgress], None] | None,
     ) -> tuple[SweepRun | None, Report]:
         """Evaluate and store the results, retrying while the store is full or locked, until the run times out.
@@ -200,7 +211,7 @@ class Sweeper:
         failure_count = 0
         while True:
             try:
-                return await self.evaluator.evaluate(sweep, run, plan, hosts, snapshots)
+                return await self.evaluator.evaluate(sweep, run, plan, hosts, snapshots, drained=drained)
             except StoreUnavailable as error:
                 reason = str(error)
                 failure_count += 1

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 import structlog
 
 from bot.core.audit import AuditEvent
+from bot.core.change.approval import ChangeState
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.diagnosis.kernel_settings import list_namespaces
 from bot.core.hosts.host import Host, HostFailure
@@ -36,7 +37,9 @@ async def load_changes(
     """The stored changes by host, with netdiag's own marked. Raises StoreUnavailable."""
     changes_by_host = {}
     for host, changes in (await history.config_changes(hosts, since=since)).items():
-        applied_records = await store.list(states=APPLIED_STATES, host=host, limit=MAX_CHANGES_PER_HOST)
+        applied_records = await store.list(
+            states=(*APPLIED_STATES, ChangeState.REVERTED), host=host, limit=MAX_CHANGES_PER_HOST
+        )
         changes_by_host[host] = [
             change for change in attribute_netdiag_changes(changes, applied_records) if change.at >= since
         ]

@@ -43,6 +43,7 @@ _LINE = re.compile(
 _TESTS_LINE = re.compile(
     rf"tests (?P<target>{_TARGET}) (?P<outcome>accepted|refused|silent|unreachable|untested) "
     r"(?P<accepting>[0-9]{1,9}) (?P<packets>[0-9]{1,20})(?P<hidden> hidden)?"
+    r"( saved=(?P<saved>/etc/[a-z./]{1,40}:[0-9]{1,9}))?"
 )
 
 
@@ -57,6 +58,8 @@ class ServerTests(Facts):
     """Packets that this director forwarded to any server of the service meanwhile."""
     vip_hidden: bool = False
     """Whether the virtual address is only on `lo`, and the director does not answer ARP or NDP for it."""
+    saved_at: str = ""
+    """`file:line` of the server in the table that ipvsadm's service loads; empty if it is not there."""
 
 
 class ServerUse(Facts):
@@ -121,6 +124,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IpvsServers
                 others_accepting=int(match["accepting"]),
                 service_packets=int(match["packets"]),
                 vip_hidden=bool(match["hidden"]),
+                saved_at=match["saved"] or "",
             )
             continue
         match = _LINE.fullmatch(line)

@@ -24,11 +24,22 @@ print_vip_visibility() {
   echo " hidden"
 }
 
+# Prints the line of the saved table that adds the server, as " saved=FILE:LINE".
+print_saved_rule() {
+  [ "$scope" = host ] || return 0
+  grep -sHn '^[[:space:]]*-a' /etc/ipvsadm.rules /etc/sysconfig/ipvsadm | awk -v rule=" $kind $service -r $server " '
+    { $1 = $1 }
+    index($0 " ", rule) && split($1, place, ":") {
+      print " saved=" place[1] ":" place[2]
+      exit
+    }'
+}
+
 {
   test_removed_server
   measure_use "$kind" "$service" "$server"
 } | awk -v kind="$kind" -v service="$service" -v server="$server" -v target="$target" "$REPORT_TESTS$JUDGE" | {
-  read -r tests && echo "$tests$(print_vip_visibility)" &&
+  read -r tests && echo "$tests$(print_vip_visibility)$(print_saved_rule)" &&
     read -r verdict &&
     options=$(sh -c "$READ_OPTIONS" sh "$kind" "$service" "$server") &&
     echo "$target $verdict $options"

@@ -3,11 +3,14 @@
 import re
 from collections.abc import Sequence
 
+from pydantic import Field
+
 from bot.core.sysctl_key import swap_separators
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.probes._shared.text import require_tools
+from bot.probes.sysctl_boot.tuned import list_profile_lines
 
 DIRECTORIES = ("/etc/sysctl.d", "/run/sysctl.d", "/usr/local/lib/sysctl.d", "/usr/lib/sysctl.d", "/lib/sysctl.d")
 """In order of precedence: a file masks the files of the same name in later directories."""
@@ -53,7 +56,7 @@ class SysctlBootFacts(Facts):
     systemd: bool
     """Whether systemd-sysctl applies it. It reads /etc/sysctl.conf only through a symlink in sysctl.d."""
     drop_ins: list[SysctlFile]
-    """The files in the sysctl.d directories that are not masked, in the order in which they are applied."""
+    """The files in the sysctl.d directories that count at boot, in the order in which they are applied."""
     sysctl_conf: SysctlFile | None
     """/etc/sysctl.conf, if it exists. `sysctl --system` applies it after the drop-ins."""
     ufw: SysctlFile | None
@@ -63,6 +66,16 @@ class SysctlBootFacts(Facts):
     late_modules: list[str]
     """The loaded modules that modules-load.d does not load, not even as a dependency. Their keys are missing when
     sysctl.d is applied."""
+    runtime_files: list[SysctlFile] = Field(default_factory=list)
+    """The files in /run/sysctl.d, which are gone after a reboot."""
+    tuned_profiles: list[SysctlFile] = Field(default_factory=list)
+    """The active profiles of tuned and those that they include, in the order in which they are applied."""
+    tuned_reapplies: bool = False
+    """Whether tuned is in use, and applies /etc/sysctl.d and then /etc/sysctl.conf again after its profiles."""
+    own_module_files: dict[str, str] = Field(default_factory=dict)
+    """The module in each of netdiag's files in /etc/modules-load.d, by path."""
+    modules_writable: bool = True
+    """Whether a file can be created in /etc/modules-load.d."""
 
 
 SCRIPT = require_tools("awk", "grep", "readlink") + read_script(
@@ -71,6 +84,7 @@ SCRIPT = require_tools("awk", "grep", "readlink") + read_script(
     DIRECTORIES=" ".join(DIRECTORIES),
 )
 
+_OWN_MODULE = re.compile(r"^listed-for ([!-~]{1,300}) (\w{1,64})$", re.MULTILINE | re.ASCII)
 _FILE = re.compile(
     r"^(drop-in|conf|ufw) (.+)\n(?:target (.*)\n)?(?:lines (\d{1,9})\n)?((?:\d{1,9}:.*\n)*)", re.MULTILINE
 )
@@ -98,6 +112,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> SysctlBootF
     if flags[-1:] != ["end"]:
         raise ParseError(f"expected the sysctl files and `end`, got {text[-60:]!r}")
     drop_ins: dict[str, SysctlFile] = {}
+    runtime_files = []
     file_by_role: dict[str, SysctlFile] = {}
     for role, path, target, line_count, rows in _FILE.findall(text):
         file = SysctlFile(
@@ -106,7 +121,9 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> SysctlBootF
             assignments=[assignment for row in rows.split("\n")[:-1] if (assignment := _parse_assignment(row))],
             lines=int(line_count or 0),
         )
-        if role == "drop-in":
+        if role == "drop-in" and "/run/sysctl.d/" in path:
+            runtime_files.append(file)
+        elif role == "drop-in":
             drop_ins.setdefault(path.rpartition("/")[2], file)
         else:
             file_by_role[role] = file
@@ -117,7 +134,17 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> SysctlBootF
         ufw=file_by_role.get("ufw"),
         writable="writable" in flags,
         late_modules=_find_late_modules(flags),
+        runtime_files=runtime_files,
+        tuned_profiles=[_parse_profile(path, rows) for path, rows in list_profile_lines(flags).items()],
+        tuned_reapplies="tuned" in flags and "tuned-overrides" not in flags,
+        own_module_files=dict(_OWN_MODULE.findall(text)),
+        modules_writable="modules-unwritable" not in flags,
     )
+
+
+def _parse_profile(path: str, rows: Sequence[str]) -> SysctlFile:
+    assignments = [assignment for row in rows if (assignment := _parse_assignment(row))]
+    return SysctlFile(path=sanitize_text(path), target=sanitize_text(path), assignments=assignments, lines=len(rows))
 
 
 def _find_late_modules(lines: Sequence[str]) -> list[str]:

@@ -28,6 +28,18 @@ if grep -sqiE "^ENABLED=[\"']?yes" /etc/ufw/ufw.conf; then
   file=${file#[\"\']}
   print_file ufw "${file%%[\"\' ]*}"
 fi
+# tuned starts after systemd-sysctl. Which of its profiles count is decided from their `include` lines.
+for file in /etc/systemd/system/*.wants/tuned.service /run/tuned/tuned.pid; do
+  [ -L "$file" ] || [ -e "$file" ] || continue
+  echo tuned
+  ! grep -sqiE '^[[:space:]]*reapply_sysctl[[:space:]]*=[[:space:]]*(0|n|f|off)' /etc/tuned/tuned-main.conf ||
+    echo tuned-overrides
+  grep -sh . /etc/tuned/active_profile /etc/tuned/post_loaded_profile | awk '{ print "tuned-active", $0 }'
+  grep -asHnE "^[[:space:]]*([[]|include[[:space:]]*=|(fs[.])?$NAMED_KEY)" /etc/tuned/profiles/*/tuned.conf \
+    /etc/tuned/*/tuned.conf /usr/lib/tuned/profiles/*/tuned.conf /usr/lib/tuned/*/tuned.conf |
+    awk '!/^[^=]*(secret|_key)/ { print "tuned-line", $0 }'
+  break
+done
 # A module that is built into the kernel has no initstate.
 for file in /sys/module/*/initstate; do
   [ -e "$file" ] || continue
@@ -35,14 +47,18 @@ for file in /sys/module/*/initstate; do
   echo "module ${directory##*/}"
   for user in "$directory"/holders/*; do [ ! -e "$user" ] || echo "uses ${user##*/} ${directory##*/}"; done
 done
-# A file masks those of the same name in later directories.
+# A file masks those of the same name in later directories. Those in /run are gone after a reboot.
 seen=/
-for file in /etc/modules /etc/modules-load.d/*.conf /run/modules-load.d/*.conf /usr/local/lib/modules-load.d/*.conf \
+for file in /etc/modules /etc/modules-load.d/*.conf /usr/local/lib/modules-load.d/*.conf \
   /usr/lib/modules-load.d/*.conf /lib/modules-load.d/*.conf; do
   case $seen in */"${file##*/}"/*) continue ;; esac
   [ ! -e "$file" ] || seen=$seen${file##*/}/
-  [ ! -f "$file" ] || awk '$1 ~ /^[A-Za-z0-9_-]+$/ { print "listed", $1 }' "$file"
+  [ ! -f "$file" ] || awk '$1 ~ /^[A-Za-z0-9_-]+$/ {
+    print "listed", $1
+    if (FILENAME ~ /\/zz-netdiag-/) print "listed-for", FILENAME, $1
+  }' "$file"
 done
 [ ! -d /run/systemd/system ] || echo systemd
 [ ! -w /etc/sysctl.d ] || echo writable
+[ -w /etc/modules-load.d ] || echo modules-unwritable
 echo end

@@ -1,4 +1,4 @@
-"""Reads the sysctls that a change names. It runs only when such a change is about to be proposed.
+"""Reads the sysctls that a change names. It runs only when such a change is about to be proposed, or is in effect.
 
 Unlike `sysctl_net`, it is not limited to a list of keys.
 """
@@ -14,6 +14,8 @@ from bot.core.visit.scripts import read_script
 from bot.probes._shared.text import require_evidence, require_tools, split_by_namespace
 from bot.probes.sysctl_net import EXPECTED_FORMAT, SYSCTL_ROOT, parse_setting
 
+ALL_NAMESPACES = "0"
+"""Stands for every namespace in a list of ids."""
 FILE_MAX = "fs.file-max"
 _NAME = "[A-Za-z0-9_-]{1,64}"
 ALLOWED_KEY_PATTERN = re.compile(

@@ -395,7 +395,7 @@ cards:
       *Change: *`net.core.somaxconn` 128 → 4096.
       *Dropped: *about 500 connections a second → 0.
       *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
-      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)] [Make permanent…]
       (Requested by dave · approved by bob)
     note: |
       node-3: change applied and verified. The problem is fixed.
@@ -409,7 +409,7 @@ cards:
       *Now: *Dropped: none.
       *Rechecked: *still fixed at 09:05.
       *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
-      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)] [Make permanent…]
       (Requested by dave · approved by bob)
     note: |
       node-3: change applied and verified. The problem is fixed.
@@ -423,7 +423,7 @@ cards:
       *Now: *Dropped: none.
       *Not rechecked: *the host could not be read: connection refused.
       *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
-      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)] [Make permanent…]
       (Requested by dave · approved by bob)
     note: |
       node-3: change applied and verified. The problem is fixed.
@@ -463,6 +463,20 @@ cards:
     note: |
       node-3: the service is down after the change. Diagnose it again.
       @U0ALICE @U0BOB *node-3: the service is down after the change.* Diagnose it again.
+  a reboot has undone it:
+    record: {<<: *done, effect: resolved, effect_note: fixed, loss: {reason: "the host has rebooted, and net.core.somaxconn is 128", at: "2030-05-14T09:00:00Z"}}
+    says: |
+      node-3: the change is no longer in effect. See its card.
+      # node-3: the change is no longer in effect
+      *Change: *`net.core.somaxconn` 128 → 4096.
+      *Lost: *the host has rebooted, and `net.core.somaxconn` is 128.
+      [Details] [Apply again…] [Dismiss]
+      (Requested by dave · approved by bob)
+    note: |
+      node-3: the change is no longer in effect. See its card.
+      @U0ALICE @U0BOB *node-3: the change is no longer in effect.* See its card.
+      *Change: *`net.core.somaxconn` 128 → 4096.
+      *Lost: *the host has rebooted, and `net.core.somaxconn` is 128.
   no client was seen:
     record: {<<: *done, effect: not-measured, effect_note: "Recovery is unconfirmed: no client was seen."}
     says: |
@@ -472,7 +486,7 @@ cards:
       Lets 4,096 connections wait instead of 128.
       *Verification: *Recovery is unconfirmed: no client was seen.
       *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
-      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)] [Make permanent…]
       (Requested by dave · approved by bob)
     note: |
       node-3: change applied. It was read back from the host.
@@ -604,7 +618,7 @@ cards:
       *Change: *`net.core.somaxconn` 128 → 4096.
       *Now: *the finding is gone.
       *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
-      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)] [Make permanent…]
       (Requested by dave · approved by bob)
     note: |
       node-3: change applied and verified. The problem is fixed.
@@ -656,7 +670,7 @@ cards:
       Lets 4,096 connections wait instead of 128.
       *Verification: *read back from the host. Its effect was not measured.
       *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
-      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)] [Make permanent…]
       (Requested by dave)
     note: |
       node-3: change applied. It was read back from the host.
@@ -808,7 +822,7 @@ cards:
       IPVS remembers ended TCP connections for 30 seconds instead of 120.
       *Verification: *read back from the host. Its effect was not measured.
       *Not persistent: *run this at each boot: ipvsadm --set 900 30 300.
-      [Details] [Roll back… (Request a rollback? node-3: remember ended TCP connections longer again. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? node-3: remember ended TCP connections longer again. This needs approval.)] [Make permanent…]
       (Requested by alice · approved by bob)
     note: |
       node-3: change applied. It was read back from the host.
@@ -857,7 +871,7 @@ cards:
       # node-3, node-4, node-5: incomplete
       *Change: *`net.core.somaxconn` 128 → 4096.
       *1 of 3 hosts changed: *`node-3`: applied; `node-4`, `node-5`: not started. Cause: `node-4`: never allowed.
-      [Details] [Roll back… (Request a rollback? Roll back “net.core.somaxconn 128 → 4096” on 1 host: node-3. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? Roll back “net.core.somaxconn 128 → 4096” on 1 host: node-3. This needs approval.)] [Make permanent…]
       (Requested by alice)
     note: |
       node-3, node-4, node-5: incomplete. Not every host was changed.
@@ -907,5 +921,5 @@ cards:
       *Change: *`net.core.somaxconn` 128 → 4096.
       Lets 4,096 connections wait instead of 128.
       *Verification: *read back from the host. Its effect was not measured.
-      [Details] [Roll back… (Request a rollback? node-4: possible. This needs approval.)]
+      [Details] [Roll back… (Request a rollback? node-4: possible. This needs approval.)] [Make permanent…]
       (Requested by alice)

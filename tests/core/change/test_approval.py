@@ -22,6 +22,7 @@ from bot.core.change.approval import (
     Declined,
     Effect,
     Transitioned,
+    lifetime,
 )
 from bot.core.change.change import Change
 from bot.core.change.host_program import DEFAULT_LAYOUT, max_duration
@@ -114,6 +115,17 @@ APPLY_TRANSITION: dict[ChangeTransition, Callable[[ChangeRecord], Decision]] = {
     ChangeTransition.RECHECK: lambda record: approval.record_recheck(
         APPLY_TRANSITION[ChangeTransition.RECORD_EFFECT](record).record, Effect.RESOLVED, "", LATER
     ),
+    ChangeTransition.LOSE: lambda record: lifetime.record_loss(record, lifetime.Loss(reason="it is 128", at=""), LATER),
+    ChangeTransition.REGAIN: lambda record: lifetime.clear_loss(
+        APPLY_TRANSITION[ChangeTransition.LOSE](record).record, LATER
+    ),
+    ChangeTransition.DISMISS: lambda record: lifetime.dismiss_loss(
+        APPLY_TRANSITION[ChangeTransition.LOSE](record).record,
+        make_slack_account(ALICE),
+        make_conditions().policy,
+        LATER,
+    ),
+    ChangeTransition.SUPERSEDE: lambda record: lifetime.record_successor(record, "f00d", LATER),
     ChangeTransition.REVERT: lambda record: approval.mark_reverted(record, "f00d", LATER),
     ChangeTransition.STOP: lambda record: approval.stop_rollout(record, "node-4 is stale", "1 of 2 changed", LATER),
 }

@@ -105,3 +105,26 @@ def test_the_gate_still_knows_every_command_of_0_4_0(tmp_path: Path) -> None:
     released = install_released_gate(tmp_path, "517cfc4b").root / "current/table"
     command_rows = {row for row in released.read_text().splitlines() if row.startswith("command\t")}
     assert command_rows - set(write_table(CATALOG.values()).splitlines()) == set()
+
+
+def plan_persistent_conntrack_max() -> Change:
+    action = CATALOG["sysctl.set"]
+    params = action.params(netns="host", key="net.netfilter.nf_conntrack_max", value="524288", persist=True)
+    boot = {"writable": True, "late_modules": ["nf_conntrack"], "modules_writable": True}
+    return make_change(action.name, action.plan(params, make_snapshot({"facts": {"sysctl_boot": boot}})))
+
+
+def test_loading_a_module_at_boot_needs_a_rule_of_its_own(gate: GateHost) -> None:
+    gate.allow("allow read", "allow sysctl.set anywhere", "allow module.load host")
+    assert "`allow module.persist host nf_conntrack`" in find_refusal(gate, plan_persistent_conntrack_max())
+
+
+def test_files_may_be_removed_after_the_value_has_changed_but_it_may_not_be_restored(gate: GateHost) -> None:
+    gate.allow("allow read", "allow sysctl.set host * 524288", "allow module.persist host nf_conntrack")
+    change = plan_persistent_conntrack_max()
+    assert gate.send(format_change_request("apply", change, CATALOG, now=int(time.time()))).status == 0
+    reduced = change.model_copy(update={"plan": CATALOG["sysctl.set"].reduce_plan(change.plan)})
+    rollback = inverse_change(reduced, "c2", "-", "-", "-")
+    assert not find_refusal(gate, rollback)
+    for edit in ({"steps": change.plan.inverse}, {"precondition": rollback.plan.precondition[:-1]}):
+        assert find_refusal(gate, rollback.model_copy(update={"plan": rollback.plan.model_copy(update=edit)}))

@@ -171,7 +171,9 @@ async def test_run_resumed_after_posting_edits_the_same_message(fleet: FakeFleet
     first, second_report = message.reports
     assert first is not None
     assert second_report is not None
-    assert second_report.hosts == first.hosts[:1], "with the evidence of what is news"
+    assert [host.model_dump() for host in second_report.hosts] == [first.hosts[0].model_dump()], (
+        "with the evidence of what is news"
+    )
     await fleet.sweep()
     assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
 

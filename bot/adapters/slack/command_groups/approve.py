@@ -56,6 +56,21 @@ ROLLBACK_COMMAND = CommandSpec(
     essential=True,
 )
 
+PERSIST_COMMAND = CommandSpec(
+    name="persist",
+    word=CommandWord.PERSIST,
+    group=HelpGroup.APPROVE,
+    label="Make a change permanent",
+    example="persist web-1",
+    arguments=_CHANGE_FILTER,
+    keywords=(
+        "make|keep permanent|persistent !<number>",
+        "make|keep permanent|persistent change|fix|it|that|this|<host> !<number>",
+    ),
+    access=Access.MEMBER,
+    terminal="changes persist",
+)
+
 HALT_COMMAND = CommandSpec(
     name="halt",
     word=CommandWord.HALT,

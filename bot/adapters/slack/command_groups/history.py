@@ -2,7 +2,7 @@
 
 from bot.adapters.slack import syntax
 from bot.adapters.slack.command import CommandWord
-from bot.adapters.slack.command_groups.shared import RESTART, ROLL_BACK, TARGET_FILTER
+from bot.adapters.slack.command_groups.shared import RESTART, ROLL_BACK
 from bot.adapters.slack.command_spec import Access, Arguments, CommandSpec, HelpGroup
 from bot.adapters.slack.phrasing import collectors
 from bot.adapters.slack.phrasing.vocabulary import CHANGES, PAST_ACTIONS, REMOVE, SET, SHOW, SYMPTOM
@@ -16,7 +16,7 @@ CHANGES_COMMAND = CommandSpec(
     group=HelpGroup.HISTORY,
     label="List recent changes",
     example="changes web-1",
-    arguments=TARGET_FILTER,
+    arguments=Arguments("[TARGET] [temporary|lost]", syntax.parse_changes, collectors.collect_filter),
     keywords=(
         "changes|fixes",
         f"{SHOW}|recent|last|latest|status|history change|fixes",

@@ -122,7 +122,7 @@ class ChangeCommands:
             omitted_note = f"{len(pending_changes) - MAX_LINES} more are in the Home tab."
         else:
             omitted_note = ""
-        return await self._render_list(
+        return await self.render_list(
             "Approve or deny on the card, which shows what will run.", pending_changes[:MAX_LINES], omitted_note
         )
 
@@ -143,7 +143,7 @@ class ChangeCommands:
             change for change in changes if change.record.change.reverts and is_waiting(change.record, now)
         ]
         if pending_rollbacks:
-            return await self._render_list(
+            return await self.render_list(
                 "A rollback is already waiting for approval.", pending_rollbacks[:MAX_ROLLBACK_OFFERS]
             )
         offers = []
@@ -156,7 +156,7 @@ class ChangeCommands:
             if selected_hosts != hosts:
                 partial_ids.add(status.record.change.id)
         if not offers:
-            return await self._render_list(f"There is nothing to roll back{_target_suffix(target)}.", changes[:1])
+            return await self.render_list(f"There is nothing to roll back{_target_suffix(target)}.", changes[:1])
         rows = [*map(_build_rollout_row, offers[:MAX_ROLLBACK_OFFERS])]
         return build_change_list(
             "Roll back this change?" if len(rows) == 1 else "Roll back one of these changes?",
@@ -188,7 +188,7 @@ class ChangeCommands:
         if rollback.run and await RunThread.read(self.store, rollback.run) is None:
             await RunThread(origin.channel, origin.thread, origin.user, origin.respond).save(self.store, rollback.run)
         await self.cards.show(rollback)
-        return await self._render_list("Rollback requested.", [change_status(rollback, {}, self.clock.now())])
+        return await self.render_list("Rollback requested.", [change_status(rollback, {}, self.clock.now())])
 
     async def _find_changes(self, target: str, limit: int = MAX_RECENT_CHANGES) -> tuple[list[ChangeStatus], bool]:
         """The changes of a target, or the one with this ID or its prefix, newest first, and whether all were searched.
@@ -208,7 +208,7 @@ class ChangeCommands:
         )
         return [change_status(step, records, now, halt_reason) for step in first_steps], len(records) < limit
 
-    async def _render_list(self, title: str, changes: Sequence[ChangeStatus], note: str = "") -> Message:
+    async def render_list(self, title: str, changes: Sequence[ChangeStatus], note: str = "") -> Message:
         rows = [*map(_build_rollout_row, changes)]
         return build_change_list(title, rows, self.clock.now(), note=note, links=await self._find_links(rows))
 

@@ -11,6 +11,7 @@ from bot.adapters.slack.inbound.change_commands import ChangeCommands
 from bot.adapters.slack.inbound.change_requests import ChangeRequestCommands
 from bot.adapters.slack.inbound.diagnose import DiagnosisCommands
 from bot.adapters.slack.inbound.diff import ReadDiff, answer_diff
+from bot.adapters.slack.inbound.lasting_commands import answer_changes, answer_persist
 from bot.adapters.slack.inbound.queries import QueryCommands
 from bot.adapters.slack.inbound.request import CommandRequest
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
@@ -90,7 +91,9 @@ class CommandHandlers:
             case CommandWord.HALT | CommandWord.RESUME:
                 return self.controls.set_kill_switch(request)
             case CommandWord.CHANGES:
-                return self.queries.list_changes(command.target)
+                return answer_changes(self.changes, command)
+            case CommandWord.PERSIST:
+                return answer_persist(self.changes, origin, command)
             case CommandWord.AUDIT:
                 return self.changes.show_audit_log(origin, command)
             case CommandWord.DIFF:

@@ -38,6 +38,7 @@ from bot.adapters.slack.views.blocks import Message
 from bot.adapters.slack.views.change_card import DENY, OPEN_CHANGE_FORM, RUN_AGAIN
 from bot.adapters.slack.views.change_lists import ROLL_BACK
 from bot.adapters.slack.views.evidence import CHECK_PATH
+from bot.adapters.slack.views.lasting import LASTING_ACTIONS
 from bot.adapters.slack.views.path import CAPTURE, TRY_AGAIN
 from bot.adapters.slack.views.show_button import SHOW_ACTION_PREFIX
 from bot.core.errors import RequestError
@@ -78,6 +79,8 @@ class SlackListeners:
         app.action(RUN_AGAIN)(self.on_rerun)
         app.action(re.compile(f"^{re.escape(SHOW_ACTION_PREFIX)}"))(self.on_rerun)
         app.action(ROLL_BACK)(self.roll_back)
+        for action in LASTING_ACTIONS:
+            app.action(action)(self.on_lasting_click)
         app.action(answers.CANCEL_RUN)(self.cancel)
         for action in (halt.RESUME, halt.CANCEL_CHANGE):
             app.action(action)(self.resume)
@@ -211,6 +214,12 @@ class SlackListeners:
     async def roll_back(self, ack: Ack, body: Body) -> None:
         click = clicks.read_click(body)
         await self._accept_command(ack, _with_reply_thread(click), Command(CommandWord.UNDO, rest=click.token))
+
+    async def on_lasting_click(self, ack: Ack, body: Body) -> None:
+        click = clicks.read_click(body)
+        await self._accept_command(
+            ack, _with_reply_thread(click), Command(CommandWord.PERSIST, click.token, rest=click.action)
+        )
 
     async def resume(self, ack: Ack, body: Body) -> None:
         click = clicks.read_click(body)

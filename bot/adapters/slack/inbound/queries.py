@@ -23,7 +23,6 @@ from bot.core.report.events import drop_repeats
 from bot.core.report.report import Severity
 from bot.core.status.finding import HostState
 from bot.core.timestamps import format_timestamp
-from bot.engine.change.search import list_changes_of
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import SweepList
@@ -71,10 +70,6 @@ class QueryCommands:
 
     async def list_playbooks(self) -> Message:
         return answers.list_playbooks(self.catalog.playbooks)
-
-    async def list_changes(self, host: str) -> Message:
-        records = await list_changes_of(self.store, self.catalog.inventory, host, limit=answers.MAX_ROWS)
-        return answers.list_changes(records, self.clock.now(), host, await read_related(self.store, records))
 
     async def show_status(self, actor: Actor) -> Message:
         halt_status = await self._halt_status()

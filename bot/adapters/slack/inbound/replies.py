@@ -42,8 +42,10 @@ class Replies:
         kind = find_spec(request.command).kind
         if kind in (JobKind.QUERY, JobKind.CONTROL):
             answering = self._answer(request)
+            is_planning = request.command.word in (CommandWord.PERSIST, CommandWord.UNDO) and request.command.rest
+            waiting_for = "the host" if is_planning else "the store or Slack's API"
             message = await report_wait(
-                self.api, origin, answering, after=QUERY_DELAY, waiting_for="the store or Slack's API", key=job.key
+                self.api, origin, answering, after=QUERY_DELAY, waiting_for=waiting_for, key=job.key
             )
         else:  # a command that reads hosts reports its own progress
             message = await self._answer(request)

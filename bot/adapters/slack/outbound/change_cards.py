@@ -304,13 +304,13 @@ class ChangeCards:
     async def _notify_others(self, record: ChangeRecord, receipt: CardReceipt, card_context: CardContext) -> None:
         await self._post_final_state(record, receipt, card_context)
         await self.verdicts.follow(record)
-        if record.effect in (Effect.RESOLVED, Effect.RECURRED, Effect.DOWN):
+        if record.is_lost or record.effect in (Effect.RESOLVED, Effect.RECURRED, Effect.DOWN):
             await self._refresh_earlier_steps(record)
 
     async def _refresh_earlier_steps(self, record: ChangeRecord) -> None:
         later_step_ids = {record.change.id}
         for change_record in await self.store.list(states=("done",), limit=500):  # newest first
-            if change_record.follow_up in later_step_ids:
+            if later_step_ids & {change_record.follow_up, change_record.superseded_by}:
                 later_step_ids.add(change_record.change.id)
                 self.refresh(change_record.change.id)
 
@@ -344,6 +344,9 @@ class ChangeCards:
         if phase is Phase.PENDING:
             return
         text = describe_phase(record, card_context)
+        if phase is Phase.LOST:
+            await self._announce_loss(record, receipt, card_context)
+            return
         key = f"{record.change.id}:{record.state}:{record.effect}"
         has_ended = phase not in ACTIVE_PHASES and not _is_part_of_larger_rollback(record, card_context)
         announcements = await self._list_announcements(record, receipt, text.wording) if has_ended else []
@@ -368,6 +371,19 @@ class ChangeCards:
                     message = final_state_message(record, "", text.head, text.next_step, recipients, lines)
                     if not await self._posts.edit_if_posted(note_key, message):
                         break
+
+    async def _announce_loss(self, record: ChangeRecord, receipt: CardReceipt, card_context: CardContext) -> None:
+        loss = card_context.status(record).loss
+        if loss is None or loss.is_closed:
+            return
+        key = f"{record.change.id}:lost:{loss.at}"
+        if await self.store.get_value(value_kinds.SLACK_NOTE, key) is None:
+            text = describe_phase(record, card_context)
+            recipients = list_recipients(record, text.wording)
+            message = final_state_message(record, "", text.head, text.next_step, recipients, text.reply_lines())
+            await self._retract_success(record)
+            await self._posts.put(receipt.channel, key, message, thread=receipt.thread or receipt.ts)
+            await self.store.put_if_absent(value_kinds.SLACK_NOTE, key, {})
 
     async def _retract_success(self, record: ChangeRecord) -> None:
         """Correct the replies which said that the change had worked."""

@@ -35,6 +35,7 @@ from bot.adapters.slack.views.change_card import RUN_AGAIN
 from bot.adapters.slack.views.halt import halted_message
 from bot.adapters.slack.views.show_button import SHOW_ACTION_PREFIX
 from bot.core.change.action_help import ActionHelp
+from bot.core.change.applied_state import Persistence
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.kill_switch import HaltStatus
 from bot.core.change.wording import describe_change_hosts, label_steps
@@ -42,7 +43,7 @@ from bot.core.hosts.host import Inventory
 from bot.core.playbook.keywords import MAX_CANDIDATES, FindingIndex, FindingMatches
 from bot.core.report.events import describe_event
 from bot.core.report.report import Finding
-from bot.core.status.change import Records, change_status
+from bot.core.status.change import Records, change_status, label_with_persistence
 from bot.core.text import format_count, format_first_names
 
 OPEN_FORM = "form.open"
@@ -150,10 +151,14 @@ def list_playbooks(titles: Mapping[str, str]) -> Message:
 
 
 def list_changes(
-    records: Sequence[ChangeRecord], now: datetime, host: str = "", related: Records | None = None
+    records: Sequence[ChangeRecord],
+    now: datetime,
+    host: str = "",
+    related: Records | None = None,
+    persistence: Mapping[str, Persistence] | None = None,
 ) -> Message:
     suffix = f" on {host}" if host else ""
-    rows = [_change_line(record, related or {}, now) for record in records[:MAX_ROWS]]
+    rows = [_change_line(record, related or {}, now, persistence or {}) for record in records[:MAX_ROWS]]
     return _list_message(f"Changes{suffix}", rows, f"No changes have been proposed{suffix}.")
 
 
@@ -177,7 +182,7 @@ def history_message(
         )
         for item in runs[:MAX_ROWS]
     ]
-    change_rows = [_change_line(record, related or {}, now) for record in records[:MAX_ROWS]]
+    change_rows = [_change_line(record, related or {}, now, {}) for record in records[:MAX_ROWS]]
     event_rows = [
         text_line(
             text_run(f"{event.period.end:%Y-%m-%d}: ", bold=True), text_run(f"{describe_event(event)}.", max_length=400)
@@ -262,8 +267,11 @@ def _rows_or_text(rows: Sequence[Element], empty_text: str) -> Element:
     return bullet_list(rows) if rows else text_line(empty_text)
 
 
-def _change_line(record: ChangeRecord, related: Records, now: datetime) -> Element:
-    headline = f"{describe_change_hosts(record.change)}: {change_status(record, related, now).label}"
+def _change_line(
+    record: ChangeRecord, related: Records, now: datetime, persistence: Mapping[str, Persistence]
+) -> Element:
+    label = label_with_persistence(change_status(record, related, now), persistence)
+    headline = f"{describe_change_hosts(record.change)}: {label}"
     return text_line(
         text_run(shorten_heading(headline, record.change.host), bold=True),
         text_run(f" ({label_steps(record.change)}). ", max_length=200),

@@ -32,15 +32,15 @@ from bot.core.change.wording import (
     describe_change_hosts,
     describe_persistence,
     describe_result,
+    describe_result_note,
     describe_skipped_hosts,
     describe_steps,
-    describe_until_restart,
     format_step,
     format_step_name,
     label_steps,
 )
 from bot.core.durations import format_exact_duration
-from bot.core.status.change import GOOD_EFFECTS, Phase, describe_wait
+from bot.core.status.change import GOOD_EFFECTS, Phase, describe_loss, describe_wait
 from bot.core.text import format_count
 from bot.core.timestamps import parse_timestamp
 
@@ -78,7 +78,9 @@ class Wording:
 _WHY_LINE = ("Why", "{reason}.")
 _HOSTS_LINE = ("{count}", "{hosts}.")
 _UNFINISHED_LINE = (UNFINISHED, "{unfinished}.")
-_RESTART_LINE = ("Note", "{until_restart}.")
+_NOTE_LINE = ("Note", "{result_note}.")
+_SUCCESSOR_LINE = ("Superseded by", "{successor}.")
+_PERSISTENCE_LINES = (("Not persistent", "{keep}."), _SUCCESSOR_LINE)
 _WAIT_LINE = ("Not ready yet", "{wait}.")
 _REQUESTER = (NotificationAudience.REQUESTER,)
 _REQUESTER_AND_VOTERS = (NotificationAudience.REQUESTER, NotificationAudience.VOTERS)
@@ -113,7 +115,7 @@ WORDINGS: Mapping[str, Wording] = {
     "rolling-out": Wording(("{all_hosts}: in progress",), (("Change", "{title}."), _WAIT_LINE, _HOSTS_LINE)),
     "incomplete": Wording(
         ("{all_hosts}: incomplete",),
-        (("Change", "{title}."), _HOSTS_LINE, _RESTART_LINE, ("Not persistent", "{keep}.")),
+        (("Change", "{title}."), _HOSTS_LINE, _NOTE_LINE, *_PERSISTENCE_LINES),
         "Not every host was changed.",
         _REQUESTER_AND_VOTERS,
     ),
@@ -122,8 +124,8 @@ WORDINGS: Mapping[str, Wording] = {
         (
             ("Rechecked", "still fixed at {held}."),
             ("Not rechecked", "{recheck_error}."),
-            _RESTART_LINE,
-            ("Not persistent", "{keep}."),
+            _NOTE_LINE,
+            *_PERSISTENCE_LINES,
             _HOSTS_LINE,
         ),
         "The problem is fixed.",
@@ -134,20 +136,20 @@ WORDINGS: Mapping[str, Wording] = {
         ("{host}: {step} done, not fixed yet", "{host}: one step done, not fixed yet"),
         (
             ("Now", "{note}."),
-            _RESTART_LINE,
+            _NOTE_LINE,
             ("Next", "{next_title}. See its card below."),
-            ("Not persistent", "{keep}."),
+            *_PERSISTENCE_LINES,
             _HOSTS_LINE,
         ),
         "The next step needs approval.",
     ),
     "fixed-since": Wording(
         ("{host}: {step} done, fixed by a later step", "{host}: fixed by a later step"),
-        (("Now", "{relief}."), ("Not persistent", "{keep}.")),
+        (("Now", "{relief}."), *_PERSISTENCE_LINES),
     ),
     "persists": Wording(
         ("{host}: applied, but it did not help",),
-        (("", "{outcome}."), _RESTART_LINE, _HOSTS_LINE),
+        (("", "{outcome}."), _NOTE_LINE, _HOSTS_LINE),
         "",
         _REQUESTER,
         offers_rerun=True,
@@ -159,6 +161,12 @@ WORDINGS: Mapping[str, Wording] = {
         _REQUESTER_AND_VOTERS,
         offers_rerun=True,
         brief_reply=True,
+    ),
+    "lost": Wording(
+        ("{host}: the change is no longer in effect",),
+        (("Change", "{result}."), ("Lost", "{loss}."), _SUCCESSOR_LINE, _HOSTS_LINE),
+        "See its card.",
+        _REQUESTER_AND_VOTERS,
     ),
     "down": Wording(
         ("{host}: the service is down after the change",),
@@ -177,7 +185,7 @@ WORDINGS: Mapping[str, Wording] = {
     ),
     "effect-unknown": Wording(
         ("{host}: applied, effect unknown",),
-        (("Why", "{note}."), _RESTART_LINE, _HOSTS_LINE),
+        (("Why", "{note}."), _NOTE_LINE, _HOSTS_LINE),
         "",
         _REQUESTER,
         offers_rerun=True,
@@ -187,17 +195,17 @@ WORDINGS: Mapping[str, Wording] = {
         (
             ("Change", "{result}."),
             ("", "{does}."),
-            _RESTART_LINE,
+            _NOTE_LINE,
             ("Verification", "{proof}."),
             _UNFINISHED_LINE,
-            ("Not persistent", "{keep}."),
+            *_PERSISTENCE_LINES,
             _HOSTS_LINE,
         ),
         "It was read back from the host.",
         _REQUESTER,
     ),
     "undo-done": Wording(
-        ("{all_hosts}: rollback complete",), (("Change", "{result}."), _RESTART_LINE, ("Skipped", "{skipped}."))
+        ("{all_hosts}: rollback complete",), (("Change", "{result}."), _NOTE_LINE, ("Skipped", "{skipped}."))
     ),
     "undo-unfinished": Wording(
         ("{host}: the rollback is incomplete",), (_UNFINISHED_LINE,), "Check the host.", _REQUESTER_AND_VOTERS
@@ -338,7 +346,7 @@ def list_recipients(record: ChangeRecord, wording: Wording, requester: str = "")
 
     A withdrawn request notifies nobody. A rollout notifies of its overall outcome and of each failure.
     """
-    has_succeeded = record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS
+    has_succeeded = record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS and not record.loss
     if record.denied_by == record.change.requester or (record.change.follows and has_succeeded):
         return ()
     requester = record.asker if record.asker.startswith("slack:") else requester
@@ -388,6 +396,7 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
     status = context.status(record)
     next_change = status.next_step.change if status.next_step else context.next_step
     rollback = context.related.get(record.reverted_by or "")
+    successor = context.related.get(record.superseded_by)
     restored_state = "as it was before"
     if context.partly_applied or status.partly_applied:
         restored_state = ""
@@ -405,8 +414,10 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
         "unnamed_result": "" if context.named_in_parent else describe_result(change),
         "does": "" if list_workloads(list_steps(change)) else describe_benefit(change),
         "because": "" if change.reverts else change.because or change.reason,
-        "until_restart": describe_until_restart(change),
-        "keep": describe_persistence(change),
+        "result_note": describe_result_note(change),
+        "keep": "" if record.superseded_by else describe_persistence(change),
+        "loss": describe_loss(status.loss),
+        "successor": _describe_successor(successor) if successor else "",
         "proof": _describe_proof(record),
         "wait": wait,
         "waiting_host": change.host if wait else "",
@@ -445,6 +456,11 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
         "settle": text_run(f"netdiag changes settle {change.id} --as done|failed|reverted --reason ...", code=True),
     }
     return {name: value.rstrip(" .") if isinstance(value, str) else value for name, value in values.items()}
+
+
+def _describe_successor(successor: ChangeRecord) -> str:
+    result = describe_result(successor.change)
+    return f"{result}, which is no longer in effect" if successor.is_lost else result
 
 
 def _describe_proof(record: ChangeRecord) -> str:

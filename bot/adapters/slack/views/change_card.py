@@ -31,6 +31,7 @@ from bot.adapters.slack.views.blocks import (
 from bot.adapters.slack.views.card_context import CardContext
 from bot.adapters.slack.views.card_progress import describe_phase, find_card_phase, format_voters
 from bot.adapters.slack.views.change_details import TEXT_LIMIT, build_change_details
+from bot.adapters.slack.views.lasting import list_lasting_buttons
 from bot.blockkit import TEXT_BUDGET, find_violations, text_length
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.change import Change
@@ -44,7 +45,7 @@ from bot.core.change.wording import (
     label_steps,
     list_request_params,
 )
-from bot.core.status.change import NOT_STARTED, ChangeStatus, Phase, find_phase
+from bot.core.status.change import NOT_STARTED, ChangeStatus, Phase, find_phase, list_applied_records
 from bot.core.text import format_count, sanitize_text
 
 APPROVE = "change.approve"
@@ -57,6 +58,8 @@ RUN_AGAIN = "run.again"
 """Runs the command in the button's value, as if it were typed after `/netdiag`."""
 OPEN_CHANGE_FORM = "wish.open"
 """Opens the form for a change, prefilled from the command in the button's value."""
+_LASTING_PHASES = frozenset({Phase.FIXED, Phase.FIXED_LATER, Phase.APPLIED, Phase.INCOMPLETE, Phase.LOST})
+"""A change that has not helped is not worth keeping."""
 MIN_RISK_LENGTH = len("Medium risk…")
 """A confirmation may cut the impact short, which the card shows in full, but never the risk level."""
 
@@ -84,6 +87,8 @@ def available_buttons(record: ChangeRecord, now: datetime, halted: str = "") -> 
 def list_revertible_hosts(status: ChangeStatus, now: datetime) -> tuple[str, ...]:
     """The hosts for which a rollback is offered. A rollout keeps the offer after its first host was rolled back."""
     change = status.record.change
+    if status.loss and not status.hosts and not change.with_.get("persist"):  # only a file would be left to remove
+        return ()
     if not status.hosts:
         return (change.host,) if available_buttons(status.record, now).revert else ()
     return status.changed_hosts if describe_undo(change) and not change.rollback_refusal else ()
@@ -139,6 +144,8 @@ def _build_progress_card(record: ChangeRecord, token: str, context: CardContext)
         buttons.append(_undo_button(record.change, hosts, token))
     elif wording.offers_request and record.change.is_proposed_fix and not record.intent_at:
         buttons.append(_request_button(record.change))
+    if context.status(record).phase in _LASTING_PHASES:
+        buttons += list_lasting_buttons(record.change.id, list_applied_records(record, context.related))
     row = actions_block(*buttons)
     body = [rich_text_block(*lines)] if lines else []
     return Message(text, (header_block(phase_text.head), *body, row, *rerun_blocks, *footer))

@@ -144,7 +144,9 @@ def digest_verdict(
 
 
 def digest_footer(sweep: Sweep, digest: Digest, key: str, *, evidence: bool = False) -> tuple[Block, ...]:
-    lines = [text_line(text_run(row, max_length=400)) for row in (*digest.missed, *_canary_lines(digest))]
+    lines = [
+        text_line(text_run(row, max_length=400)) for row in (*digest.missed, *digest.drained, *_canary_lines(digest))
+    ]
     lines += [text_line(text_run(_describe_removed(item), max_length=400)) for item in _removed_items(digest)]
     blocks = [rich_text_block(*lines)] if lines else []
     open_causes = _sort_unique_open_causes(digest)
@@ -244,7 +246,7 @@ def full_digest_text(sweep: Sweep, digest: Digest) -> str:
         f"{sweep_title(sweep)}, sweep {sweep.name}, due {format_timestamp(digest.due)}, run {digest.run}",
         format_host_counts(digest),
     ]
-    lines += [sanitize_text(row, 1_000) for row in digest.missed]
+    lines += [sanitize_text(row, 1_000) for row in (*digest.missed, *digest.drained)]
     for item in digest.items:
         lines += [
             "",

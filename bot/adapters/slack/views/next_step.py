@@ -120,6 +120,9 @@ _STAGE_TEXTS: Mapping[FixStage, _StageText] = {
     FixStage.RECURRED: _StageText(
         "The problem is back. ", "The fix did not hold: {fix}. Diagnose again.", "The problem is back."
     ),
+    FixStage.NOT_IN_EFFECT: _StageText(
+        "", "Lost: {fix}. See its card in the thread.", "The fix is lost.", heading="the fix is no longer in effect"
+    ),
     FixStage.EFFECT_UNKNOWN: _StageText(
         "The fix is applied. ", "Its effect is unknown: diagnose again.", "The fix's effect is unknown."
     ),
@@ -169,6 +172,8 @@ def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep
     # The findings about a service vanish with it, so a later diagnosis without them does not show a recovery.
     if outage := next((step for step in offered_steps if step and step.stage is FixStage.DOWN), None):
         return _describe_stage(outage, None, unchecked=False)
+    if loss := next((step for step in offered_steps if step and _is_open_loss(step)), None):
+        return _describe_stage(loss, None, unchecked=False)
     if resolved_count + expected_count == len(statuses):
         return _MARKED_EXPECTED_STEP if expected_count else _describe_resolution(steps)
     unresolved_steps = [step for step in steps if step.stage is not FixStage.FIXED]
@@ -203,6 +208,10 @@ def find_resolved_keys(cause: VerdictCause, since: EventsSinceDiagnosis) -> froz
     return frozenset(key for key in cause.places if since.status_of(cause, key).state in ABSENT_STATES)
 
 
+def _is_open_loss(step: FixProgress) -> bool:
+    return step.stage is FixStage.NOT_IN_EFFECT and not step.record.superseded_by
+
+
 def _key_of(record: ChangeRecord) -> FindingRef:
     return record.change.host, record.change.fingerprint
 
@@ -215,7 +224,7 @@ def _describe_resolution(progress: Sequence[FixProgress]) -> NextStep:
     people = dict.fromkeys(vote.person for record in steps for vote in record.votes)
     approval_note = f" Approved by {' and '.join(people)}." if people else ""
     results_text = ", ".join(describe_result(step.change) for step in steps)
-    notes = [describe_persistence(record.change) for record in steps]
+    notes = [describe_persistence(record.change) for record in steps if not record.superseded_by]
     persistence_note = " ".join(dict.fromkeys(end_sentence(text) for text in notes if text))
     text = f"{results_text}.{approval_note}"
     brief = "The fix is not persistent." if persistence_note else ""

@@ -78,6 +78,8 @@ def build_command_buttons(texts: Sequence[str]) -> Iterator[Element]:
 
 
 def _label(command: ReadCommand) -> str:
+    if command.name == "changes":
+        return "List lost changes"
     if command.name == "path" and "--capture" in command.arguments:
         return "Capture headers"
     if command.name == "show" and command.arguments[:1] == ("config",):

@@ -46,6 +46,23 @@ class Effect(StrEnum):
     """A service that it restarted or reloaded is not ready."""
 
 
+class Loss(FrozenModel):
+    """Why an applied change is no longer in effect, and when that was noticed (UTC)."""
+
+    reason: str
+    at: str
+    is_quiet: bool = False
+    """Nobody is notified, because it is harmless or may predate an upgrade."""
+    is_harmless: bool = False
+    """The change is not needed any more, as when a pruned server has recovered. It keeps its status."""
+    follows_reboot: bool = False
+    dismissed_by: str = ""
+
+    @property
+    def is_closed(self) -> bool:
+        return self.is_quiet or bool(self.dismissed_by)
+
+
 class ChangeRecord(FrozenModel):
     """A change and everything that happened to it. `fence` rises with every claim, so that a late owner is refused."""
 
@@ -99,6 +116,13 @@ class ChangeRecord(FrozenModel):
     """Whether it is stale because its problem is no longer found."""
     progress: str = Field(default="", exclude_if=lambda progress: not progress)
     """What its verification is waiting for."""
+    loss: Loss | None = Field(default=None, exclude_if=lambda loss: loss is None)
+    superseded_by: str = Field(default="", exclude_if=lambda by: not by)
+    """The later change that has set the same state."""
+
+    @property
+    def is_lost(self) -> bool:
+        return self.state is ChangeState.DONE and self.loss is not None and not self.loss.is_harmless
 
     @property
     def voters(self) -> str:
@@ -108,7 +132,7 @@ class ChangeRecord(FrozenModel):
 
 def awaits_recheck(record: ChangeRecord) -> bool:
     """Whether a fix, restart or reload has a result that may still change, and has not been checked again."""
-    if record.state is not ChangeState.DONE or not record.measured_at or record.rechecked_at:
+    if record.state is not ChangeState.DONE or not record.measured_at or record.rechecked_at or record.loss:
         return False
     if record.effect is Effect.NOT_MEASURED:
         return bool(record.change.finding or list_workloads(list_steps(record.change)))

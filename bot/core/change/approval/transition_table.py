@@ -46,6 +46,10 @@ class ChangeTransition(StrEnum):
     RECHECK = "recheck"
     CANCEL = "cancel"
     AWAIT_READINESS = "await"
+    LOSE = "lose"
+    REGAIN = "regain"
+    DISMISS = "dismiss"
+    SUPERSEDE = "supersede"
 
 
 _EVENT_BY_OUTCOME = MappingProxyType(
@@ -103,6 +107,10 @@ TRANSITIONS: Mapping[tuple[ChangeState | None, ChangeTransition], Mapping[Change
         (ChangeState.DONE, ChangeTransition.AWAIT_READINESS): {ChangeState.DONE: "ReadinessAwaited"},
         (ChangeState.DONE, ChangeTransition.RECORD_EFFECT): {ChangeState.DONE: "EffectObserved"},
         (ChangeState.DONE, ChangeTransition.RECHECK): {ChangeState.DONE: "EffectRechecked"},
+        (ChangeState.DONE, ChangeTransition.LOSE): {ChangeState.DONE: "ChangeLost"},
+        (ChangeState.DONE, ChangeTransition.REGAIN): {ChangeState.DONE: "ChangeInEffect"},
+        (ChangeState.DONE, ChangeTransition.DISMISS): {ChangeState.DONE: "LossDismissed"},
+        (ChangeState.DONE, ChangeTransition.SUPERSEDE): {ChangeState.DONE: "ChangeSuperseded"},
         (ChangeState.DONE, ChangeTransition.REVERT): {ChangeState.REVERTED: "ChangeReverted"},
         **{(state, ChangeTransition.STOP): {state: "RolloutStopped"} for state in _EVENT_BY_OUTCOME},
     }
@@ -114,6 +122,7 @@ REFUSAL_EVENTS: Mapping[ChangeTransition, str] = MappingProxyType(
         ChangeTransition.APPROVE: "ApprovalRefused",
         ChangeTransition.DENY: "DenialRefused",
         ChangeTransition.REVOKE: "RevocationRefused",
+        ChangeTransition.DISMISS: "DismissalRefused",
         ChangeTransition.CLAIM: "ClaimRefused",
         ChangeTransition.RELEASE: "ReleaseRefused",
         ChangeTransition.INTENT: "IntentRefused",

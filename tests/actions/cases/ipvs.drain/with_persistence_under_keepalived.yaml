@@ -21,7 +21,7 @@ card: |
   - Risk: medium
   - Impact: the server is in use (9 open connections); new clients go to 2 other servers (1 answering); persistence keeps its clients on it until they have been gone for 600 s (unless net.ipv4.vs.expire_quiescent_template is set to 1)
   - Does not fix: its open connections and UDP flows stay on it until they end
-  - To keep it: keepalived restores the weight of /etc/lvs.conf:9 on restart, or when its health check recovers.
+  - To keep it: keepalived restores the weight of /etc/lvs.conf:9 on restart, or when its health check recovers. Set `weight 0` there.
   - Result: 10.0.3.2:80 weight 1 → 0
   Undo: undrain 10.0.3.2:80 (weight 0 → 1)
   New clients are sent there as before.

@@ -1,0 +1,70 @@
+"""Lists the changes that are temporary or lost, and carries out the clicks on their buttons."""
+
+from bot.adapters.slack.command import Command
+from bot.adapters.slack.grammar.slots import CHANGE_ID
+from bot.adapters.slack.inbound.change_commands import ChangeCommands
+from bot.adapters.slack.outbound.reply_to import RequestOrigin
+from bot.adapters.slack.outbound.users import explain_unusable_channel
+from bot.adapters.slack.receipts import CardReceipt, RunThread
+from bot.adapters.slack.views.answers import MAX_ROWS, list_changes, short_answer
+from bot.adapters.slack.views.blocks import Message
+from bot.adapters.slack.views.lasting import APPLY_AGAIN, DISMISS_LOSS, build_lasting_list
+from bot.core.change.applied_state import Persistence
+from bot.core.errors import RequestError
+from bot.core.status.change import change_status
+from bot.core.text import format_count
+from bot.engine.change.lasting.search import list_by_persistence
+from bot.engine.change.search import list_changes_of
+from bot.engine.diagnosis.run import new_run_id
+from bot.engine.status import read_related
+
+
+async def answer_changes(changes: ChangeCommands, command: Command) -> Message:
+    if command.rest:
+        return await _list_with_buttons(changes, command.target, Persistence(command.rest))
+    records = await list_changes_of(changes.store, changes.catalog.inventory, command.target, limit=MAX_ROWS)
+    related = await read_related(changes.store, records)
+    return list_changes(
+        records, changes.clock.now(), command.target, related, await changes.operations.read_persistence()
+    )
+
+
+async def answer_persist(changes: ChangeCommands, origin: RequestOrigin, command: Command) -> Message:
+    """A typed command only offers the buttons. A button puts its action into `rest`."""
+    if not command.rest:
+        return await _list_with_buttons(changes, command.target, Persistence.TEMPORARY)
+    account = await changes.directory.get_account(origin.actor.key)
+    if command.rest == DISMISS_LOSS:
+        await changes.operations.dismiss(command.target, account)
+        changes.cards.wake.set()
+        return short_answer("Dismissed.", "netdiag is no longer watching this change.")
+    run = new_run_id(changes.clock)
+    await (await _choose_thread(changes, origin, command.target)).save(changes.store, run)
+    request = changes.operations.reapply if command.rest == APPLY_AGAIN else changes.operations.make_permanent
+    records = await request(command.target, account, run)
+    for record in records:
+        await changes.cards.show(record)
+    return await changes.render_list("Requested.", [change_status(item, {}, changes.clock.now()) for item in records])
+
+
+async def _choose_thread(changes: ChangeCommands, origin: RequestOrigin, change_id: str) -> RunThread:
+    """The new card follows the earlier one, if there is one."""
+    card = await CardReceipt.read(changes.store, change_id)
+    channel, thread = (card.channel, card.thread or card.ts) if card and card.ts else (origin.channel, origin.thread)
+    if problem := await explain_unusable_channel(changes.api, channel):
+        raise RequestError(problem)
+    return RunThread(channel, thread, origin.user, origin.respond)
+
+
+async def _list_with_buttons(changes: ChangeCommands, target: str, wanted: Persistence) -> Message:
+    persistence = await changes.operations.read_persistence()
+    inventory = changes.catalog.inventory
+    if CHANGE_ID.fullmatch(target) and target not in inventory.hosts:
+        persistence = {change_id: value for change_id, value in persistence.items() if change_id.startswith(target)}
+        hosts, scope = "", f" with the ID {target}"
+    else:
+        hosts, scope = target, f" on {target}" if target else ""
+    records = await list_by_persistence(changes.store, inventory, hosts, persistence, [wanted])
+    if not records:
+        return short_answer(f"There is no {wanted} change{scope}.")
+    return build_lasting_list(f"{format_count(len(records), f'{wanted} change')}{scope}", records)

@@ -1,0 +1,106 @@
+"""`netdiag changes persist`, `reapply`, `dismiss` and `export`."""
+
+from collections.abc import Sequence
+from datetime import UTC, datetime
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from bot.cli import terminal
+from bot.cli.change.changes import build_change_document, changes, run_reconciled
+from bot.cli.options import ChangeArgument, Format, FormatOption, InventoryOption, PlaybooksOption, StateOption
+from bot.cli.views import change as view
+from bot.core.change.applied_state import Persistence
+from bot.core.change.approval import ChangeRecord
+from bot.core.people import AccountStatus
+from bot.core.status.change import change_status
+from bot.engine.change.lasting.search import list_by_persistence
+from bot.engine.diagnosis.run import new_run_id
+
+if TYPE_CHECKING:
+    from bot.app import App
+
+
+@changes.command()
+def persist(
+    change: ChangeArgument,
+    output: FormatOption = Format.TEXT,
+    inventory: InventoryOption = None,
+    playbooks: PlaybooksOption = None,
+    state: StateOption = None,
+) -> None:
+    """Request that a temporary sysctl is made permanent. This needs its own approval, and restarts nothing.
+
+    Example: netdiag changes persist c0ffee
+    """
+    records = run_reconciled(
+        lambda app, user: app.operations.make_permanent(change, user, new_run_id(app.clock)),
+        inventory=inventory,
+        playbooks=playbooks,
+        state=state,
+    )
+    _print_requests(records, output)
+
+
+@changes.command()
+def reapply(
+    change: ChangeArgument,
+    output: FormatOption = Format.TEXT,
+    inventory: InventoryOption = None,
+    playbooks: PlaybooksOption = None,
+    state: StateOption = None,
+) -> None:
+    """Request a lost change again. It gets a new plan, and needs its own approval.
+
+    Example: netdiag changes reapply c0ffee
+    """
+    records = run_reconciled(
+        lambda app, user: app.operations.reapply(change, user, new_run_id(app.clock)),
+        inventory=inventory,
+        playbooks=playbooks,
+        state=state,
+    )
+    _print_requests(records, output)
+
+
+@changes.command()
+def dismiss(change: ChangeArgument, inventory: InventoryOption = None, state: StateOption = None) -> None:
+    """Stop reporting a lost change. Nothing is changed on its host.
+
+    Example: netdiag changes dismiss c0ffee
+    """
+    for record in run_reconciled(
+        lambda app, user: app.operations.dismiss(change, user), inventory=inventory, state=state
+    ):
+        terminal.print_line(f"{record.change.id} dismissed: {view.format_title(record)}")
+
+
+@changes.command()
+def export(
+    host: Annotated[str | None, typer.Option(metavar="TARGET", help="Export only changes on these hosts.")] = None,
+    inventory: InventoryOption = None,
+    state: StateOption = None,
+) -> None:
+    """Print the sysctls that are in effect as an Ansible playbook, and name the changes that it does not cover.
+
+    Example: netdiag changes export > sysctls.yml
+    """
+    from bot.adapters.files.ansible_export import write_playbook  # noqa: PLC0415 - it loads an action
+
+    async def work(app: "App", _user: AccountStatus) -> Sequence[ChangeRecord]:
+        persistence = await app.operations.read_persistence()
+        return await list_by_persistence(app.store, app.inventory, host or "", persistence, list(Persistence))
+
+    playbook, omissions = write_playbook(run_reconciled(work, read_only=True, inventory=inventory, state=state))
+    terminal.print_file(playbook)
+    for line in omissions:
+        terminal.print_error(f"not exported: {line}")
+
+
+def _print_requests(records: Sequence[ChangeRecord], output: Format) -> None:
+    if output is Format.JSON:
+        terminal.print_json([build_change_document(change_status(record, {}, datetime.now(UTC))) for record in records])
+        return
+    for record in records:
+        terminal.stdout().print(view.render_plan(record, terminal.today()), "", crop=False)
+        terminal.print_line(f"To approve it: netdiag approve {record.change.id}")

@@ -1,0 +1,43 @@
+"""Reports the applied changes that are no longer in effect as findings."""
+
+from collections.abc import Sequence
+
+from bot.core.change.applied_state import AppliedState
+from bot.core.diagnosis.diagnosis import sort_findings
+from bot.core.faults.fault import CHANGE_LOST
+from bot.core.report.report import Finding, HostReport, ManualStep, Severity, Status
+from bot.core.trends.finding_kinds import make_trend_finding
+
+PLAYBOOK = "changes"
+
+
+def add_lost_changes(report: HostReport, states: Sequence[AppliedState]) -> HostReport:
+    lost = {state.change: state for state in states if state.loss}
+    if not lost:
+        return report.model_copy(update={"has_compared_changes": True})
+    findings = sort_findings([*report.findings, *(_describe_loss(report.host, state) for state in lost.values())])
+    status = Status.CRITICAL if report.status is Status.CRITICAL else Status.WARNING
+    return report.model_copy(update={"has_compared_changes": True, "findings": tuple(findings), "status": status})
+
+
+def _describe_loss(host: str, state: AppliedState) -> Finding:
+    finding = make_trend_finding(
+        CHANGE_LOST,
+        host,
+        playbook=PLAYBOOK,
+        title="Change is no longer in effect",
+        severity=Severity.WARNING,
+        scope={"change": state.change},
+        impact=f"an approved change is lost: {state.title}",
+        summary=f"change {state.change} ({state.title}) is lost: {state.loss}",
+        cause="The problem that it fixed may return. netdiag never applies a change again without a new approval.",
+        evidence={"setting": f"{state.namespace} {state.key}", "applied": state.applied_at},
+    )
+    step = ManualStep(say="Apply it again, or dismiss it", command=f"changes list --lost --host {host}")
+    return finding.model_copy(
+        update={
+            "short": f"Change {state.change}: {state.loss}.",
+            "relief": f"the change is no longer reported as lost: {state.title}",
+            "by_hand": (step,),
+        }
+    )

@@ -1,0 +1,141 @@
+"""Compares the applied changes with the hosts that a run or a recheck reads, and records each loss."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from functools import partial
+from typing import Any
+
+import structlog
+
+from bot.core.change.applied_state import AppliedState, DrainedServer, StateReading
+from bot.core.change.approval import IN_FLIGHT_STATES, ChangeState
+from bot.core.change.approval.lifetime import clear_loss, record_loss
+from bot.core.change.approval.record import Loss
+from bot.core.hosts.host import Host, Transport
+from bot.core.report.report import HostReport
+from bot.core.timestamps import format_timestamp, parse_timestamp
+from bot.core.trends.lost_changes import add_lost_changes
+from bot.core.visit.probe import Probe
+from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.engine.change.context import ChangeContext
+from bot.engine.change.lasting.compare import StateComparison, list_state_probes
+from bot.engine.change.lasting.index import read_watched
+from bot.engine.ports.store import StoreUnavailable
+from bot.probes.ipvs.facts import IpvsFacts
+
+log = structlog.get_logger()
+
+_SENT_STATES = (*IN_FLIGHT_STATES, ChangeState.UNKNOWN, ChangeState.DONE, ChangeState.REVERTED, ChangeState.FAILED)
+_RECENT_CHANGES = 20
+_MAX_CHANGE_DURATION = timedelta(hours=1)
+"""An older change that never finished must not hide the losses on its host."""
+
+
+@dataclass(frozen=True, slots=True)
+class StateWatch:
+    """The watched states of a run's hosts. A host that is missing from `states` is not compared."""
+
+    context: ChangeContext
+    states: dict[str, Sequence[AppliedState]]
+
+    @classmethod
+    async def of(cls, context: ChangeContext, hosts: Sequence[Host]) -> "StateWatch":
+        names = [host.name for host in hosts if host.transport is not Transport.REPLAY]
+        try:
+            states = await context.state_index.read(names[0] if len(names) == 1 else "") if names else {}
+        except StoreUnavailable as error:
+            log.debug("applied.state.not.read", why=str(error))  # the run reports the outage once
+            return cls(context, {})
+        return cls(context, {name: states.get(name, ()) for name in names})
+
+    def list_states(self, host: str) -> Sequence[AppliedState]:
+        return self.states.get(host, ())
+
+    def list_probes(self, host: str) -> Sequence[Probe[Any]]:
+        states = self.list_states(host)
+        return list_state_probes(states, self.context.actions) if states else ()
+
+    async def on_visit(self, host: Host, visit: VisitResult) -> None:
+        try:
+            if self.list_states(host.name) and isinstance(visit, Snapshot):
+                await self.compare(host, visit)
+        except StoreUnavailable as error:
+            log.debug("applied.state.not.stored", host=host.name, why=str(error))  # the next run repeats it
+
+    def add_losses(self, reports: Sequence[HostReport]) -> list[HostReport]:
+        """Add a finding for each lost change. It belongs to no playbook, so this follows the linking of causes."""
+        return [
+            add_lost_changes(report, self.states[report.host])
+            if report.host in self.states and not report.failure
+            else report
+            for report in reports
+        ]
+
+    async def compare(self, host: Host, snapshot: Snapshot) -> Mapping[AppliedState, StateReading | None]:
+        """Record which changes are lost or in effect again. Raises StoreUnavailable."""
+        comparison = StateComparison(snapshot, self.context.actions)
+        readings = {state: comparison.read(state) for state in self.list_states(host.name)}
+        holding = [state for state, reading in readings.items() if reading and not reading.difference]
+        if seen := list(filter(None, map(comparison.update, holding))):
+            await self.context.state_index.confirm(host.name, seen)
+        not_holding = {state.change for state in readings.keys() - holding}
+        regained = {state.change for state in holding if state.loss} - not_holding
+        lost = {
+            state: await self._confirm_loss(host, comparison, state, reading)
+            for state, reading in readings.items()
+            if reading and reading.difference and (reading.is_harmless or not state.loss)
+        }
+        if (lost or regained) and await self._is_unchanged_since(snapshot):
+            await self._record(host.name, lost, regained)
+        return readings
+
+    def list_drained_servers(self, host: str, visit: VisitResult) -> list[DrainedServer]:
+        """Those that the visit has found in the table, still with weight 0."""
+        drains = {state.change: state for state in self.list_states(host) if state.action == "ipvs.drain"}
+        facts = visit.facts("ipvs") if drains and isinstance(visit, Snapshot) else None
+        changes = [server.change for server in facts.withdrawn] if isinstance(facts, IpvsFacts) else []
+        return [
+            DrainedServer(host, drains[change].key, change, parse_timestamp(drains[change].applied_at))
+            for change in changes
+            if change in drains
+        ]
+
+    async def _confirm_loss(
+        self, host: Host, comparison: StateComparison, state: AppliedState, reading: StateReading
+    ) -> StateReading:
+        visit = await self.context.observer.run_probe(host, reading.follow_up) if reading.follow_up else None
+        if not isinstance(visit, Snapshot):
+            return reading
+        snapshot = replace(comparison.snapshot, outcomes={**visit.outcomes, **comparison.snapshot.outcomes})
+        return replace(comparison, snapshot=snapshot).read(state) or reading
+
+    async def _is_unchanged_since(self, snapshot: Snapshot) -> bool:
+        """What a later change or a rollback has done during the run is no loss."""
+        taken = format_timestamp(snapshot.taken)
+        for record in await self.context.store.list(states=_SENT_STATES, host=snapshot.host, limit=_RECENT_CHANGES):
+            action = self.context.actions.get(record.change.action)
+            is_recent = (
+                snapshot.taken - parse_timestamp(record.intent_at or record.change.expires) < _MAX_CHANGE_DURATION
+            )
+            is_unfinished = not record.settled_at or (record.state is ChangeState.DONE and not record.effect_note)
+            if action and action.leaves and ((is_recent and is_unfinished) or (record.settled_at or "") > taken):
+                return False
+        await self.context.state_index.refresh()
+        current = (await read_watched(self.context.store, snapshot.host))[snapshot.host]
+        return {state.change for state in current} == {state.change for state in self.list_states(snapshot.host)}
+
+    async def _record(self, host: str, lost: Mapping[AppliedState, StateReading], regained: set[str]) -> None:
+        store, now = self.context.store, self.context.clock.now()
+        for state, reading in lost.items():
+            loss = Loss(
+                reason=reading.difference,
+                at=format_timestamp(now),
+                is_quiet=reading.is_harmless or state.is_inherited,
+                is_harmless=reading.is_harmless,
+                follows_reboot=reading.follows_reboot,
+            )
+            await store.transact(state.change, partial(record_loss, loss=loss, now=now))
+        for change_id in regained:
+            await store.transact(change_id, partial(clear_loss, now=now))
+        self.states.update(await self.context.state_index.read(host))

@@ -1,0 +1,130 @@
+"""Requests an applied change again: to make it permanent, or because it was lost.
+
+Each is a direct request, with a new plan and its own approval. All functions raise RequestError.
+"""
+
+from collections.abc import Sequence
+from functools import partial
+
+from bot.core.change.approval import ChangeRecord, ChangeState, Declined
+from bot.core.change.approval.lifetime import dismiss_loss
+from bot.core.change.change_request import MAX_REASON_LENGTH, DirectChangeRequest, NotProposed
+from bot.core.change.state_index import find_namespace, is_permanent, may_become_permanent
+from bot.core.errors import RequestError
+from bot.core.people import AccountStatus
+from bot.core.report.report import Offer
+from bot.core.text import sanitize_text
+from bot.engine.change.context import ChangeContext
+from bot.engine.change.request import request_direct_change
+from bot.engine.change.sequence import find_first_step, read_steps
+
+
+async def request_permanence(
+    context: ChangeContext, record: ChangeRecord, account: AccountStatus, run: str
+) -> Sequence[ChangeRecord]:
+    """One request for each sysctl of the change, on all of its hosts where that is still in effect."""
+    steps = [step for step in await _list_watched_steps(context, record) if may_become_permanent(step)]
+    for other in record.change.others:
+        if other_record := await context.store.get(other.change):
+            steps += filter(may_become_permanent, await _list_watched_steps(context, other_record))
+    if not steps:
+        raise RequestError(f"{record.change.id} cannot be made permanent: {_explain_not_temporary(record)}")
+    hosts_by_setting: dict[tuple[str, str], list[str]] = {}
+    for step in steps:
+        hosts_by_setting.setdefault((step.change.with_["key"], step.change.with_["value"]), []).append(step.change.host)
+    reason = _extend_reason(f"make change {record.change.id} permanent", record)
+    requests = [
+        DirectChangeRequest(",".join(hosts), "sysctl.set", {"key": key, "value": value, "persist": True}, reason)
+        for (key, value), hosts in hosts_by_setting.items()
+    ]
+    return await _propose_all(context, requests, account, run)
+
+
+async def request_again(
+    context: ChangeContext, record: ChangeRecord, account: AccountStatus, run: str
+) -> Sequence[ChangeRecord]:
+    requests = []
+    lost_steps = await _list_lost_steps(context, record)
+    for step in lost_steps:
+        change = step.change
+        params = dict(change.with_)
+        if "netns" in params:  # the id changes with a reboot or a new container
+            params["netns"], _ = find_namespace(change)
+        reason = _extend_reason(f"change {change.id} was lost", record)
+        requests.append(DirectChangeRequest(change.host, change.action, params, reason))
+    return await _propose_all(context, requests, account, run, _find_restart(lost_steps[-1]))
+
+
+def _find_restart(step: ChangeRecord) -> Offer | None:
+    """After a reboot, the service has started with the old value. Otherwise it may still have the new one."""
+    restart = next((later for later in step.change.later if later.plan.workloads), None)
+    if restart is None or step.loss is None or not step.loss.follows_reboot:
+        return None
+    return Offer(action=restart.action, params=restart.with_, say=restart.say, expected=True, together=True)
+
+
+async def dismiss_losses(
+    context: ChangeContext, record: ChangeRecord, account: AccountStatus
+) -> Sequence[ChangeRecord]:
+    decide = partial(dismiss_loss, account=account, policy=context.policy.policy(), now=context.clock.now())
+    dismissed = []
+    for step in await _list_lost_steps(context, record):
+        decision = await context.store.transact(step.change.id, decide)
+        if isinstance(decision, Declined):
+            raise RequestError(decision.reason)
+        dismissed.append(decision.record)
+    return dismissed
+
+
+async def _propose_all(
+    context: ChangeContext,
+    requests: Sequence[DirectChangeRequest],
+    account: AccountStatus,
+    run: str,
+    restart: Offer | None = None,
+) -> Sequence[ChangeRecord]:
+    proposed: list[ChangeRecord] = []
+    try:
+        for request in requests:
+            then = restart if request is requests[-1] else None
+            proposed.append(await request_direct_change(context, request, account, run, then=then))
+    except NotProposed as error:
+        if not proposed:
+            raise
+        ids = ", ".join(record.change.id for record in proposed)
+        raise NotProposed(f"only a part was requested ({ids}): {error}") from error
+    return proposed
+
+
+async def _list_watched_steps(context: ChangeContext, record: ChangeRecord) -> list[ChangeRecord]:
+    host = record.change.host
+    watched_ids = {state.change for state in (await context.state_index.read(host))[host]}
+    steps = await read_steps(context, await find_first_step(context, record))
+    return [step for step in steps if step.change.id in watched_ids]
+
+
+async def _list_lost_steps(context: ChangeContext, record: ChangeRecord) -> list[ChangeRecord]:
+    if steps := [step for step in await _list_watched_steps(context, record) if step.loss]:
+        return steps
+    if record.superseded_by:
+        raise RequestError(f"{record.change.id} was superseded by change {record.superseded_by}")
+    raise RequestError(f"{record.change.id} is not reported as lost")
+
+
+def _explain_not_temporary(record: ChangeRecord) -> str:
+    if record.state is not ChangeState.DONE:
+        return f"it is {record.state}"
+    if record.superseded_by:
+        return f"change {record.superseded_by} has superseded it"
+    if record.loss:
+        return "it is no longer in effect, so apply it again first"
+    if is_permanent(record):
+        return "it is permanent already"
+    return f"netdiag does that only for a sysctl of the host that is in effect. {record.change.plan.keep}".rstrip(". ")
+
+
+def _extend_reason(purpose: str, record: ChangeRecord) -> str:
+    """The original reason comes first, so that a ticket's number survives repeated requests."""
+    original = record.change.reason or record.change.because
+    suffix = f" ({purpose})"
+    return sanitize_text(original, MAX_REASON_LENGTH - len(suffix)) + suffix if original else purpose
