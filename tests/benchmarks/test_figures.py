@@ -55,6 +55,7 @@ def test_unknown_benchmark_is_rejected_with_a_suggestion(capsys: pytest.CaptureF
     listed_names = [line.split()[0] for line in capsys.readouterr().out.splitlines()]
     assert listed_names == [
         "answers",
+        "applied_changes",
         "approval",
         "connections",
         "counts",
