@@ -49,7 +49,7 @@ fetch() {
 }
 echo "now $(date +%s)"
 echo "dataplane $(find_dataplane)"
-# A missing process proves nothing by itself, because a distribution may build kube-proxy into a program of its own.
+# A missing process alone proves nothing, because a distribution may build kube-proxy into a program of its own.
 if [ -z "$proxy$embedded" ] && listeners=$(ss -ltn '( sport = :10249 or sport = :10256 )'); then
   case $listeners in *:10249* | *:10256*) ;; *) echo 'ports closed' ;; esac
 fi
