@@ -45,3 +45,8 @@ def test_a_healthy_diagnosis_loads_no_other_feature(tmp_path: Path) -> None:
     modules = set(subprocess.check_output(command, env=environment, text=True).splitlines()[-1].split())
     assert "bot.engine.operations" in modules
     assert not modules & LOADED_ON_FIRST_USE
+
+
+@pytest.mark.integration
+def test_a_group_has_the_subcommands_of_its_further_modules() -> None:
+    assert "reapply" in subprocess.check_output([sys.executable, "-m", "bot", "changes", "--help"], text=True)

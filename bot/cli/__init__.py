@@ -169,8 +169,10 @@ def _import_command(words: Sequence[str]) -> None:
         module = "run" if words[0] == "diagnose" else words[0]
         for directory in COMMAND_PACKAGES:
             # not `find_spec`, which also finds the placeholders that `bot.compat` has for moved modules
-            if Path(__file__).with_name(directory).joinpath(f"{module}.py").is_file():
-                import_module(f"bot.cli.{directory}.{module}")
+            path = Path(__file__).with_name(directory) / f"{module}.py"
+            if path.is_file():
+                for file in (path, *path.parent.glob(f"{module}_*.py")):  # the others have further subcommands
+                    import_module(f"bot.cli.{directory}.{file.stem}")
                 return
     import_module("bot.cli.commands")
 

@@ -419,3 +419,9 @@
 # Others
 - {program: '(acceptor|held) / && $NF > 0 && !seen', input: "held 80 <N>\nacceptor 80 <N>", output: <N>}
 - {program: 'print "listed", $1', input: "ip_vs <N>", output: listed ip_vs}
+
+# Persistence
+- {program: '"listed-for"', input: <N>, output: listed <N>}
+- {program: '"tuned-active"', input: <N>, output: tuned-active <N>}
+- {program: '"tuned-line"', input: "net.core.rmem_max=<N>\nnet.ipv4.tcp_fastopen_key=<N>", output: tuned-line net.core.rmem_max=<N>}
+- {program: '" saved="', vars: {rule: " -r b:80 "}, input: "rules:1:-a -r b:8000\nrules:<N>:-a  -r b:80", output: " saved=rules:<N>"}

@@ -69,7 +69,7 @@ class _UnsafeText(str):
 
 
 class _Dumper(yaml.SafeDumper):
-    """Has the tag of `_UnsafeText`, and writes each play in full, so that it can be copied by itself."""
+    """Has the tag of `_UnsafeText`, and writes each play in full, so that it can be copied alone."""
 
     def ignore_aliases(self, data: Any) -> bool:
         del data

@@ -19,7 +19,7 @@ test_removed_server() {
 # Prints "hidden" if the VIP is only on lo and ARP or NDP for it is not answered, as on a standby that is also a real server.
 print_vip_visibility() {
   vip=$(print_address "$service")
-  [ "$(ip -o address show to "$vip" | awk '{ print $2 }' | sort -u)" = lo ] || return 0
+  [ "$(ip -o address show to "$vip" | cut -d ' ' -f 2 | sort -u)" = lo ] || return 0
   case $vip in *:*) ;; *) grep -qs '[1-8]' /proc/sys/net/ipv4/conf/*/arp_ignore || return 0 ;; esac
   echo " hidden"
 }

@@ -111,7 +111,7 @@ class StateWatch:
         return replace(comparison, snapshot=snapshot).read(state) or reading
 
     async def _is_unchanged_since(self, snapshot: Snapshot) -> bool:
-        """What a later change or a rollback has done during the run is no loss."""
+        """The effect of a later change or a rollback during the run is no loss."""
         taken = format_timestamp(snapshot.taken)
         for record in await self.context.store.list(states=_SENT_STATES, host=snapshot.host, limit=_RECENT_CHANGES):
             action = self.context.actions.get(record.change.action)
