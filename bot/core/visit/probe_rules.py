@@ -12,7 +12,8 @@ from typing import Any, get_args
 from bot.core.visit.probe import Facts, Probe
 
 _MODIFYING_COMMANDS = re.compile(
-    r"\b(sysctl\s+(-w|\S+=)|ipvsadm(?!\s+-Ln\s+--timeout\b)|modprobe(?!\.d\b)|insmod|conntrack\s+-[DFU]|ss\s[^|;\n]*(-K|--kill)\b"
+    r"\b(sysctl\s+(-w|\S+=)|modprobe(?!\.d\b)|insmod|conntrack\s+-[DFU]|ss\s[^|;\n]*(-K|--kill)\b"
+    r"|(?<!/etc/)(?<!/etc/sysconfig/)ipvsadm(?!\s+-Ln\s+--timeout\b)"  # those in /etc are saved tables
     r"|tc\s[^|;\n]*\b(add|del|replace|change)\b|ip\s[^|;\n]*\b(set|add|del|delete|flush|replace|change)\b"
     r"|(?<!nf-call-)ip6?tables(?!\S*-save\b|\|)|ethtool\s+-[A-RT-Z]"  # before `|`, it has no arguments
     r"|nft\s[^|;\n]*\b(add|create|insert|replace|delete|destroy|flush|reset|rename)\b"

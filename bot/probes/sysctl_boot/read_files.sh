@@ -47,7 +47,7 @@ for file in /sys/module/*/initstate; do
   echo "module ${directory##*/}"
   for user in "$directory"/holders/*; do [ ! -e "$user" ] || echo "uses ${user##*/} ${directory##*/}"; done
 done
-# A file masks those of the same name in later directories. Those in /run are gone after a reboot.
+# A file masks those of the same name in later directories. Those in /run are gone at the next boot.
 seen=/
 for file in /etc/modules /etc/modules-load.d/*.conf /usr/local/lib/modules-load.d/*.conf \
   /usr/lib/modules-load.d/*.conf /lib/modules-load.d/*.conf; do
