@@ -6,6 +6,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from bot.core.change import approval
+from bot.core.change.applied_state import Persistence
 from bot.core.change.approval import ChangeOutcome, ChangeRecord, ChangeState, Decision, Effect, Transitioned
 from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.change.guide import Target
@@ -247,6 +248,9 @@ class FakeOperations:
         return await self.propose(
             account.actor.key, record.run, id=f"undo{change}", plan=inverse, reverts=record.change.id
         )
+
+    async def read_persistence(self) -> Mapping[str, Persistence]:
+        return {}
 
     async def halt(self, account: AccountStatus, reason: str) -> KillSwitchDecision:
         return await set_kill_switch(self.store, self, self.clock, account, reason)
