@@ -72,10 +72,9 @@ stop_descendants() {
 # Arguments: seconds.
 start_timer() {
   (
-    trap 'kill "$sleeper"; exit' TERM
+    trap 'kill -s KILL $!; exit' TERM # right after the fork, the new process would still catch TERM
     sleep "$1" >/dev/null 2>&1 &
-    sleeper=$!
-    wait "$sleeper" || exit
+    wait $! || exit
     trap '' TERM # whatever has been stopped must also be killed
     echo "$program timed out after $1 s and was killed"
     stop_descendants

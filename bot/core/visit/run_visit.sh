@@ -22,10 +22,11 @@ run_with_watchdog() {
   child=$!
   (
     exec >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&-
-    trap 'kill "$sleeper"; exit' TERM
+    # The trap can run right after the fork, when the new process would still catch TERM.
+    trap '[ $! = "$child" ] || kill -KILL $!; exit' TERM
     sleep "$1" &
-    sleeper=$!
-    wait "$sleeper"
+    wait $!
+    trap exit TERM
     kill -TERM "${session_command:+-}$child"
     sleep 1
     kill -KILL "${session_command:+-}$child"
