@@ -42,10 +42,18 @@ async def test_a_superseded_change_cannot_be_rolled_back_until_the_later_one_is(
 
 
 async def test_persistence_is_rolled_back_whatever_the_current_value(host: LiveHost) -> None:
-    raised = await host.apply(await host.request(f"sysctl.set {SOMAXCONN}=5000"))
+    await host.apply(await host.request(f"sysctl.set {SOMAXCONN}=5000"))
     persisted = await host.apply(await host.request(f"sysctl.set {SOMAXCONN}=5000 persist=true"))
-    for change in (raised, persisted):
-        await host.apply(await host.request_rollback(change))
+    host.sh(f"sysctl -w {SOMAXCONN}=300")
+    await host.apply(await host.request_rollback(persisted))
+    assert host.sh(f"sysctl -n {SOMAXCONN}; ls /etc/sysctl.d") == "300"
+
+
+async def test_a_rollback_also_removes_the_file_that_made_the_change_permanent(host: LiveHost) -> None:
+    raised = await host.apply(await host.request(f"sysctl.set {SOMAXCONN}=5000"))
+    await host.apply(await host.request(f"sysctl.set {SOMAXCONN}=5000 persist=true"))
+    rollback = await host.apply(await host.request_rollback(raised))
+    await host.bot.wait_until_settled(rollback)  # its second step restores the value
     assert host.sh(f"sysctl -n {SOMAXCONN}; ls /etc/sysctl.d") == "4096"
 
 
