@@ -1,6 +1,6 @@
 """Keeps one stored value for each host with the states that its changes have left, so that a run reads no records.
 
-The index is derived from the changes. Whoever uses it first brings it up to date, so no process has to stay alive.
+The index is derived from the changes. Each reader updates it before use, so no process has to stay alive.
 """
 
 from collections.abc import Mapping, Sequence
