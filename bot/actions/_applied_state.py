@@ -14,7 +14,7 @@ from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
 from bot.probes import ipvs, net_config, net_config_full, sysctl_net
 from bot.probes.ipvs.facts import IpvsFacts
-from bot.probes.ipvs_servers import IpvsServersFacts, build_servers_probe, format_target
+from bot.probes.ipvs_servers import MAX_FOUND_SERVERS, IpvsServersFacts, build_search_probe, format_target
 from bot.probes.net_config.normalize import OFFLOADS
 from bot.probes.sysctl_boot import MODULE_BY_KEY_PREFIX
 from bot.probes.sysctl_keys import ALL_NAMESPACES, SysctlKeysFacts, build_sysctl_probe
@@ -63,11 +63,21 @@ def _list_real_server(change: Change) -> Mapping[str, str]:
     return {f"{change.with_['real_server']} in {change.with_['service']}": "out of service"}
 
 
+def _split_server_key(state: AppliedState) -> tuple[str, str]:
+    address, _, service = state.key.partition(" in ")
+    return service, address
+
+
+def _list_server_probes(states: Sequence[AppliedState]) -> Sequence[Probe[Any]]:
+    pruned = [_split_server_key(state) for state in states if state.action == "ipvs.prune" and not state.loss]
+    return [ipvs.PROBE, build_search_probe(pruned)] if pruned else [ipvs.PROBE]
+
+
 def _read_real_server(state: AppliedState, netns: str, snapshot: Snapshot) -> StateReading | None:
     facts = snapshot.facts("ipvs")
     if not isinstance(facts, IpvsFacts) or netns not in facts.tables:
         return None
-    address, _, service = state.key.partition(" in ")
+    service, address = _split_server_key(state)
     wanted = (netns, service, address)
     server = next((row for row in facts.real_servers if (row.netns, row.service, row.address) == wanted), None)
     if server is None or server.weight == 0:
@@ -75,12 +85,14 @@ def _read_real_server(state: AppliedState, netns: str, snapshot: Snapshot) -> St
     difference = f"{address} is back in {service} with weight {server.weight}"
     if state.action == "ipvs.drain":
         return StateReading(difference, owners=_IPVS_OWNERS)
-    target = format_target(netns, service, address)
     tests = snapshot.facts("ipvs_servers")
-    usage = tests.servers.get(target) if isinstance(tests, IpvsServersFacts) else None
+    tested = tests.servers if isinstance(tests, IpvsServersFacts) else {}
+    usage = tested.get(format_target(netns, service, address))
     if server.accepted or (usage and usage.use in _ANSWERING):
         return StateReading(f"{difference}, and is answering", is_harmless=True)
-    return StateReading(difference, follow_up=build_servers_probe([target]), owners=_IPVS_OWNERS)
+    if usage is None and len(tested) >= MAX_FOUND_SERVERS:
+        return None  # the next visit tests it
+    return StateReading(difference, owners=_IPVS_OWNERS)
 
 
 def _list_timeouts(change: Change) -> Mapping[str, str]:
@@ -139,6 +151,6 @@ def _read_config_entry(state: AppliedState, netns: str, snapshot: Snapshot) -> S
 
 
 SYSCTL_STATE = StateRule(_list_sysctl, _list_sysctl_probes, _read_sysctl)
-REAL_SERVER_STATE = StateRule(_list_real_server, lambda _states: [ipvs.PROBE], _read_real_server)
+REAL_SERVER_STATE = StateRule(_list_real_server, _list_server_probes, _read_real_server)
 TIMEOUT_STATE = StateRule(_list_timeouts, lambda _states: [ipvs.PROBE], _read_timeout)
 CONFIG_STATE = StateRule(_list_config_entry, _list_config_probes, _read_config_entry)

@@ -1,10 +1,8 @@
 """Sets one network sysctl, in the host's own network namespace or another one, or `fs.file-max`."""
 
 import re
-import shlex
 from collections.abc import Mapping, Sequence
 from fnmatch import fnmatchcase
-from functools import partial
 from typing import Any
 
 from pydantic import Field, field_validator
@@ -19,19 +17,14 @@ from bot.actions._common import (
     require_facts,
     require_facts_of_namespace,
 )
+from bot.actions._sysctl_commands import CLEAR_VALUE, COMMANDS
 from bot.actions._sysctl_namespaces import build_values_probe, describe_other_values, list_values
 from bot.actions._sysctl_persist import (
-    BOOT_MODULES,
     IN_HOST_NETNS,
-    MODULE_FILE_PATH,
-    READ_FILE,
-    REMOVE_FILE,
-    REPLACE_FILE,
-    WRITE_FILE,
     add_persistence,
     reduce_to_files,
 )
-from bot.actions._sysctl_reset import DROP_IN_PATH, describe_reset, is_set_at_boot
+from bot.actions._sysctl_reset import describe_reset, is_set_at_boot
 from bot.actions._sysctl_text import MEMORY_LIMIT_KEYS, SOMAXCONN, SysctlChange, describe_setting
 from bot.actions._sysctl_validation import validate_offered_setting, validate_setting
 from bot.actions._sysctl_values import (
@@ -45,7 +38,6 @@ from bot.actions._sysctl_values import (
 )
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import Argv, HostCheck, Plan, Undo
-from bot.core.change.command import NETNS_FILE, SECRET_SYSCTL_PATTERN, Command, write_script_call
 from bot.core.change.guide import Guide, Target
 from bot.core.change.host_program import collapse_blanks
 from bot.core.errors import RequestError, suggest_name
@@ -65,9 +57,6 @@ from bot.probes.sysctl_net import KEYS, SysctlFacts
 VALUE = re.compile(r"[A-Za-z0-9_+.,:-]{1,64}( [A-Za-z0-9_+.,:-]{1,64}){0,7}")
 RP_FILTER_KEY = re.compile(r"net\.ipv4\.conf\.([^.]{1,64})\.rp_filter")
 FORWARDING_KEY = re.compile(r"net\.ipv4\.(?:ip_forward|conf\.([^.]{1,64})\.forwarding)")
-
-CLEAR_VALUE = 'echo >"/proc/sys/$(echo "$1" | tr . /)"'
-"""sh: empties the sysctl $1, such as a list of reserved ports. Some versions of `sysctl -w` reject an empty value."""
 
 
 class SysctlSet(NamespaceParams):
@@ -399,72 +388,6 @@ def _list_texts(texts_by_pattern: tuple[tuple[str, str], ...], key: str) -> list
     return [text for pattern, text in texts_by_pattern if fnmatchcase(key, pattern)]
 
 
-_PLACEHOLDER_PATTERNS = dict.fromkeys(("value", "old"), "[A-Za-z0-9_+.,:-]+( [A-Za-z0-9_+.,:-]+)*")
-_NAME = "[A-Za-z0-9_-]+"
-# Given a directory, sysctl prints every key below it, so the directories that contain a secret are rejected too.
-_NET_KEY = f"net([.]{_NAME})+!{SECRET_SYSCTL_PATTERN}|^net[.](core|ipv4|ipv6([.]conf([.][^.]+)?)?)$"
-_VLAN_KEY = f"net[.][a-z0-9]+[.](conf|neigh)[.]{_NAME}(/{_NAME})+[.]{_NAME}!{SECRET_SYSCTL_PATTERN}"
-_READ_VALUE = "sysctl -n <key>"
-_ENTER_MOUNT = "nsenter --net=<netns>"
-_LINE = "<key> = <value>"
-
-
-def _declare_commands(key_type: str, file_name: str = "<key>") -> tuple[Command, ...]:
-    types = {**_PLACEHOLDER_PATTERNS, "key": key_type, "file": key_type.replace("/", "@")}
-    declare = partial(Command, target="<key>", types=types)
-    drop_in = DROP_IN_PATH.format(file_name)
-    read_file = write_script_call(READ_FILE, drop_in)
-    return (
-        declare("read", _READ_VALUE, netns=True),
-        declare("read", read_file, target="<key>" if file_name == "<key>" else ""),
-        declare("change", "sysctl -w <key>=<value>", values="<value>", proof=(_READ_VALUE, "<value>"), netns=True),
-        declare("change", write_script_call(WRITE_FILE, f"{drop_in} '{_LINE}'"), values="<value>"),
-        declare(
-            "change",
-            write_script_call(REPLACE_FILE, f"{drop_in} '{_LINE}' '<key> = <old>'"),
-            values="<value>",
-            proof=(read_file, _LINE),
-        ),
-        declare("undo", write_script_call(REMOVE_FILE, f"{drop_in} '{_LINE}'"), proof=(read_file, "absent")),
-        declare("undo", write_script_call(CLEAR_VALUE, "<key>"), proof=(_READ_VALUE, ""), netns=True),
-    )
-
-
-def _declare_pinned_commands(key_type: str) -> tuple[Command, ...]:
-    """The commands for a namespace without a process. The gate needs an `anywhere` rule for them too."""
-    declare = partial(Command, target="<key>", types={**_PLACEHOLDER_PATTERNS, "key": key_type, "netns": NETNS_FILE})
-    read_value = f"{_ENTER_MOUNT} {_READ_VALUE}"
-    return (
-        declare("read", read_value),
-        declare("change", f"{_ENTER_MOUNT} sysctl -w <key>=<value>", values="<value>", proof=(read_value, "<value>")),
-        declare("undo", f"{_ENTER_MOUNT} {write_script_call(CLEAR_VALUE, '<key>')}", proof=(read_value, "")),
-    )
-
-
-def _declare_module_commands() -> tuple[Command, ...]:
-    """These need a rule of their own, because no rule for a sysctl has ever allowed loading a module."""
-    types = {"file": f"net([.@]{_NAME})+", "module": "|".join(BOOT_MODULES)}
-    declare = partial(Command, target="<module>", types=types, rule="module.persist")
-    path = MODULE_FILE_PATH.format("<file>")
-    read_file = write_script_call(READ_FILE, path)
-    return (
-        declare("read", read_file, target=""),
-        declare("change", write_script_call(WRITE_FILE, f"{path} <module>")),
-        declare("undo", write_script_call(REMOVE_FILE, f"{path} <module>"), proof=(read_file, "absent")),
-    )
-
-
-# fs.file-max and VLANs have commands of their own, because a wider type would change the IDs that installed gates know.
-COMMANDS = (
-    Command("read", shlex.join(IN_HOST_NETNS.argv)),
-    *_declare_commands(_NET_KEY),
-    *_declare_commands("fs[.]file-max"),
-    *_declare_commands(_VLAN_KEY, file_name="<file>"),
-    Command("read", f"{_ENTER_MOUNT} readlink /proc/self/ns/net", types={"netns": NETNS_FILE}),
-    *_declare_pinned_commands(_NET_KEY),
-    *_declare_pinned_commands(_VLAN_KEY),
-    *_declare_module_commands(),
-)
 ACTION = Action(
     name="sysctl.set",
     title="Set a network sysctl",

@@ -121,6 +121,9 @@ class OperationsService:
         run = request.run or new_run_id(self.clock)
         if request.watch_seconds:
             return await self._watch(replace(request, run=run), on_progress)
+        return await self._diagnose_once(request, run, on_progress)
+
+    async def _diagnose_once(self, request: RunRequest, run: str, on_progress: Callable[[RunProgress], None]) -> Report:
         pinned_service = pin_files(self)
         plan = await pinned_service._plan_diagnosis(request, run)
         get_hold_reason = await self._hold_reason(plan.hosts, request.actor)
@@ -128,8 +131,7 @@ class OperationsService:
         silences = await self._read_silences(now)
 
         history = self.fault_history.history if self.fault_history else None
-        # A run of chosen playbooks answers one question, and lists known losses among the findings that are still open.
-        watch = await StateWatch.of(self.change_service, () if request.playbooks else plan.hosts)
+        watch = await StateWatch.of(self.change_service, plan.hosts)
         path_reader = ExpectedPaths.of(pinned_service._path_service, self.store, history, plan, watch.list_probes)
         quotes: dict[str, Sequence[QuotedLine]] = {}
         visits: dict[str, Snapshot] = {}
@@ -184,11 +186,12 @@ class OperationsService:
             history=history,
             slow_observer=_lengthen_window(path_reader),
         )
+        host_reports = path_reader.link_causes(host_reports)
+        if not request.playbooks:  # a run of chosen playbooks answers one question, and lists losses as still open
+            host_reports = watch.add_losses(host_reports)
         # Fixes are proposed last, because a finding may turn out to be the symptom of a cause on another host.
         host_reports = await attribute_reports(
-            self.observer,
-            plan,
-            exclude_expected_findings(plan, watch.add_losses(path_reader.link_causes(host_reports)), silences, now),
+            self.observer, plan, exclude_expected_findings(plan, host_reports, silences, now)
         )
         early_verdict = EarlyVerdict(on_progress, any(host.transport is not Transport.REPLAY for host in plan.hosts))
         get_verdict = partial(build_report, plan, host_reports, self.clock.now())
@@ -197,7 +200,7 @@ class OperationsService:
             await close_after_diagnosis(self.change_service, plan, host_reports)
         report = build_report(plan, host_reports, self.clock.now())
         unlogged = await record_run(self.store, request, report)
-        report = await self._record_result(plan, report, silences, now)
+        report = watch.add_open_losses(await self._record_result(plan, report, silences, now))
         if request.with_leads:
             with early_verdict.report_if_slow(partial(_wrap_verdict, report), "looking for leads"):
                 report = await pinned_service._lead_finder.add_to_report(report, leads, path_reader.index_reports())

@@ -189,6 +189,14 @@ OVERRIDES = {
     "tuned applies sysctl.conf last": ({**tuned(8192, reapplies=True), **DEBIAN_12}, {}, "(applied by tuned)"),
     "tuned applies sysctl.d after its profile": (tuned(64, reapplies=True), {}, ""),
     "an included profile has the last word": (tuned(64), {}, "Create /etc/tuned/base/tuned.conf with `include=base`"),
+    **{
+        f"a profile with {ending!r} line ends": (
+            {path: text.replace("\n", ending) if "/tuned.conf" in path else text for path, text in tuned(64).items()},
+            {},
+            "/usr/lib/tuned/base/tuned.conf:2",
+        )
+        for ending in ("\r", "\r\n")
+    },
     "a profile only raises the value": (tuned(">2048"), {}, ""),
     "a profile has the same value": (tuned('"8192"  # tested'), {}, ""),
     "tuned is disabled": ({name: text for name, text in tuned(64).items() if "wants" not in name}, {}, ""),

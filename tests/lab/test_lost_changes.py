@@ -7,6 +7,7 @@ from bot.core.change.approval.lifetime import record_loss
 from bot.core.change.approval.record import Loss
 from bot.core.change.change_request import DirectChangeRequest
 from bot.core.people import AccountStatus
+from bot.core.report.request import RunRequest
 from netdiag_demo import Fleet
 from tests.lab.conftest import PEOPLE
 from tests.lab.replicas import approve
@@ -43,6 +44,9 @@ async def test_undone_changes_are_named_and_one_is_made_permanent_and_rolled_bac
             change_ids.add(record.change.id)
         assert not await list_lost()
         await fleet.sh(HOST, " && ".join(undo for _, _, undo in CHANGES))
+        report = await netdiag.app.operations.diagnose(RunRequest(ALICE, HOST, ("listen-queue",)), lambda _: None)
+        assert not report.hosts[0].findings
+        assert [finding.id for finding in report.still_open].count("change-lost") == len(CHANGES)
         assert await list_lost() == change_ids
 
         operations, alice = netdiag.app.operations, AccountStatus(ALICE)

@@ -87,6 +87,7 @@ CASES = {
     "pinned": Case("in use", client="once", service_options="-p 600"),
     "hashed": Case("", service_options="-s sh"),
     "failover": Case("", options="-m -w 9", service_options="-s fo"),
+    "returned": Case("port is closed", server="", client=""),
 }
 
 
@@ -202,6 +203,16 @@ async def test_a_dead_server_is_removed_although_clients_send_to_it(director: Di
     if CASES[name].options != "-m":
         assert await roll_back(director.netdiag, record.change.id)
         assert await director.read_options(name) == before
+
+
+async def test_a_pruned_server_that_returns_healthy_is_no_alarm(director: Director) -> None:
+    await director.set_up("returned")
+    change = (await director.apply(await director.request("returned"))).change
+    await director.start("servers", "revived", [("tcp", WORKING, director.port("returned"), "echo")])
+    _, server, _ = director.endpoints("returned")
+    await director.fleet.sh("lb-1", f"ipvsadm -a {director.selector('returned')} -r {server} -m")
+    await director.netdiag.diagnose("lb-1", "ipvs")
+    assert (await director.netdiag.app.store.get(change.id)).loss.is_harmless
 
 
 @pytest.mark.usefixtures("without_replan")

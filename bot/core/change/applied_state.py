@@ -11,6 +11,8 @@ from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
 
 HOST_NAMESPACE = "host"
+_CONTEXT_PROBES = ("identity", "container_engine", "netns", "units")
+"""These find a state's namespace, and the reboot or restart that has undone it."""
 
 
 class Persistence(StrEnum):
@@ -57,8 +59,6 @@ class StateReading:
     """For example "net.core.somaxconn is 128"."""
     is_harmless: bool = False
     """The change is not needed any more, so that nobody is notified."""
-    follow_up: Probe[Any] | None = None
-    """A probe that could show the difference to be harmless. It runs once, before the loss is reported."""
     owners: tuple[str, ...] = ()
     """The units that reset such a state when they start."""
     follows_reboot: bool = False
@@ -88,3 +88,8 @@ class DrainedServer:
     server: str
     change: str
     since: datetime
+
+
+def list_comparison_probes(state_probes: Sequence[Probe[Any]]) -> list[str]:
+    """The names of all probes that a visit needs to compare states."""
+    return [*_CONTEXT_PROBES, *(probe.name for probe in state_probes)] if state_probes else []

@@ -1,23 +1,44 @@
 """Reports the applied changes that are no longer in effect as findings."""
 
 from collections.abc import Sequence
+from datetime import datetime
 
 from bot.core.change.applied_state import AppliedState
 from bot.core.diagnosis.diagnosis import sort_findings
 from bot.core.faults.fault import CHANGE_LOST
-from bot.core.report.report import Finding, HostReport, ManualStep, Severity, Status
+from bot.core.report.report import Finding, HostReport, ManualStep, OpenFinding, Severity, Status
+from bot.core.timestamps import format_timestamp
 from bot.core.trends.finding_kinds import make_trend_finding
 
 PLAYBOOK = "changes"
 
 
 def add_lost_changes(report: HostReport, states: Sequence[AppliedState]) -> HostReport:
-    lost = {state.change: state for state in states if state.loss}
+    lost = _describe_losses(report.host, states)
     if not lost:
         return report.model_copy(update={"has_compared_changes": True})
-    findings = sort_findings([*report.findings, *(_describe_loss(report.host, state) for state in lost.values())])
+    findings = sort_findings([*report.findings, *lost])
     status = Status.CRITICAL if report.status is Status.CRITICAL else Status.WARNING
     return report.model_copy(update={"has_compared_changes": True, "findings": tuple(findings), "status": status})
+
+
+def list_open_losses(host: str, states: Sequence[AppliedState], now: datetime) -> list[OpenFinding]:
+    return [
+        OpenFinding(
+            host=host,
+            id=finding.id,
+            fingerprint=finding.fingerprint,
+            severity=finding.severity,
+            harm=finding.harm,
+            since=format_timestamp(now),
+        )
+        for finding in _describe_losses(host, states)
+    ]
+
+
+def _describe_losses(host: str, states: Sequence[AppliedState]) -> list[Finding]:
+    lost = {state.change: state for state in states if state.loss}
+    return [_describe_loss(host, state) for state in lost.values()]
 
 
 def _describe_loss(host: str, state: AppliedState) -> Finding:

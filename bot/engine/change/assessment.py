@@ -20,6 +20,7 @@ from bot.core.errors import NetdiagError, RequestError
 from bot.core.path.answer import PathStatus, describe_path_after_change
 from bot.core.path.question import PathQuestion
 from bot.core.timestamps import format_timestamp, parse_timestamp
+from bot.core.visit.probe import Probe
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.need import was_dormant
 from bot.engine.change.path_fixes import read_question, read_run_data, retest_path, verify_by_path
@@ -56,6 +57,8 @@ class Assessment:
     record: ChangeRecord
     steps: Sequence[Change]
     is_recheck: bool = False
+    state_probes: Sequence[Probe[Any]] = ()
+    """These are read together with the finding, so that a recheck can compare the applied states."""
     _reported: set[NotReady] = field(default_factory=set)
 
     @property
@@ -146,7 +149,9 @@ class Assessment:
         if self.context.clock.now() - parse_timestamp(change.created) > EVIDENCE_RETENTION:
             raise RequestError(f"it is more than {EVIDENCE_RETENTION.days} days old; run the playbook again")
         original = await self.context.store.get_value(value_kinds.FINDING, change.id) or {}
-        return SymptomReader(self.context, change, playbook, check, original, params, self.is_recheck)
+        return SymptomReader(
+            self.context, change, playbook, check, original, params, self.is_recheck, self.state_probes
+        )
 
     async def _assess_finding(
         self, reader: SymptomReader, watch: ReadinessWatch, *, unread: NotReady | None

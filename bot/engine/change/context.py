@@ -46,7 +46,7 @@ class ObserverPort(Protocol):
         """Like `quick_visit`, for one probe with parameters."""
 
     async def visit_with(
-        self, host: Host, probe_names: Sequence[str], *, variants: Sequence[Probe[Any]], window: float
+        self, host: Host, probe_names: Sequence[str], *, variants: Sequence[Probe[Any]], window: float | None = None
     ) -> VisitResult:
         """Like `visit`, with another window and with probes that are not in the catalog."""
 

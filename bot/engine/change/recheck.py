@@ -11,7 +11,7 @@ import asyncio
 from collections.abc import Collection
 from datetime import timedelta
 
-from bot.core.change.applied_state import IN_EFFECT
+from bot.core.change.applied_state import IN_EFFECT, list_comparison_probes
 from bot.core.change.approval import (
     IN_FLIGHT_STATES,
     RECHECK_DELAY,
@@ -22,10 +22,9 @@ from bot.core.change.approval import (
     record_recheck,
 )
 from bot.core.timestamps import parse_timestamp
-from bot.core.visit.snapshot import Snapshot
+from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.change.assessment import Assessment
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.lasting.compare import CONTEXT_PROBES
 from bot.engine.change.lasting.watch import StateWatch
 from bot.engine.change.sequence import find_first_step, read_steps
 from bot.engine.diagnosis.observe import QUICK_WINDOW_SECONDS
@@ -61,9 +60,11 @@ async def _recheck_fix(context: ChangeContext, first: ChangeRecord) -> None:
     if await _is_being_changed(context, first.change.host):
         return
     steps = [step for step in await read_steps(context, first) if step.state is ChangeState.DONE]
-    state = await Assessment(context, first, [step.change for step in steps], is_recheck=True).run()
+    host, changes = first.change.host, [step.change for step in steps]
+    watch = StateWatch(context, dict(await context.state_index.read(host)))
+    state = await Assessment(context, first, changes, is_recheck=True, state_probes=watch.list_probes(host)).run()
     effect, note = state.effect, state.note
-    is_in_effect = await _compare_state(context, first.change.host, {step.change.id for step in steps}, state.snapshot)
+    is_in_effect = await _compare_state(watch, host, {change.id for change in changes}, state.snapshot)
     if effect in (Effect.RESOLVED, Effect.NOT_MEASURED) and not is_in_effect:
         effect, note = Effect.UNKNOWN, "the change was not found to be in effect"
     if effect is Effect.UNKNOWN and _age(context, first) < RECHECK_DELAY + RETRY_PERIOD:
@@ -76,20 +77,18 @@ async def _recheck_fix(context: ChangeContext, first: ChangeRecord) -> None:
 
 
 async def _compare_state(
-    context: ChangeContext, host_name: str, change_ids: Collection[str], snapshot: Snapshot | None
+    watch: StateWatch, host_name: str, change_ids: Collection[str], visit: VisitResult | None
 ) -> bool:
     """Record any loss, and return whether the host was seen to have all that these changes have left."""
-    host = context.inventory.hosts.get(host_name)
-    watch = StateWatch(context, dict(await context.state_index.read(host_name)))
+    host = watch.context.inventory.hosts.get(host_name)
     states = [state for state in watch.list_states(host_name) if state.change in change_ids]
     if host is None or not states:
         return not states
-    readings = await watch.compare(host, snapshot) if snapshot else {}
-    if not all(map(readings.get, states)):  # a path test, for one, does not read them
+    if visit is None:  # the change has no finding whose check has read the host
         probes = watch.list_probes(host_name)
-        names = [*CONTEXT_PROBES, *(probe.name for probe in probes)]
-        visit = await context.observer.visit_with(host, names, variants=probes, window=QUICK_WINDOW_SECONDS)
-        readings = await watch.compare(host, visit) if isinstance(visit, Snapshot) else {}
+        names = list_comparison_probes(probes)
+        visit = await watch.context.observer.visit_with(host, names, variants=probes, window=QUICK_WINDOW_SECONDS)
+    readings = await watch.compare(host, visit) if isinstance(visit, Snapshot) else {}
     return all(readings.get(state) == IN_EFFECT for state in states)
 
 

@@ -1,9 +1,10 @@
 """Repeats a finding's check after its fix. The absence of the finding is necessary for "fixed", but not sufficient."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from bot.core.change.applied_state import list_comparison_probes
 from bot.core.change.approval import Effect
 from bot.core.change.change import Change
 from bot.core.change.wording import describe_measures, join_measures, join_sentences
@@ -21,7 +22,8 @@ from bot.core.hosts.host import HostFailure
 from bot.core.playbook.playbook import FindingCheck, Playbook
 from bot.core.report.report import Finding, HostReport
 from bot.core.text import format_count
-from bot.core.visit.snapshot import Snapshot
+from bot.core.visit.probe import Probe
+from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.core.visit.totals import Comparison, FixedFinding, VisitTotals, fix_totals_key
 from bot.engine.change.client_traffic import has_traffic, read_old_sockets, read_peer_sockets
 from bot.engine.change.context import ChangeContext
@@ -59,14 +61,14 @@ class SymptomReader:
     original: Mapping[str, Any]
     params: Mapping[str, Any]
     is_recheck: bool
+    state_probes: Sequence[Probe[Any]] = ()
 
     @property
     def scope(self) -> Mapping[str, Any]:
         return dict(self.original.get("scope", {}))
 
     async def read(self) -> SymptomState:
-        probe_names = (*self.playbook.probes, "identity", *(["tcp_ext"] if self.check.traffic else []))
-        visit = await self.context.observer.visit(self.context.host(self.change.host), probe_names)
+        visit = await self._visit()
         if isinstance(visit, HostFailure):
             return SymptomState(Effect.UNKNOWN, f"the host could not be read again: {visit.reason}")
         if not self.is_recheck:
@@ -78,6 +80,14 @@ class SymptomReader:
         if self.check.traffic == "peer" and state.effect is not Effect.UNKNOWN:
             state = await self._judge_by_new_sockets(state)
         return replace(state, snapshot=visit)
+
+    async def _visit(self) -> VisitResult:
+        observer, host = self.context.observer, self.context.host(self.change.host)
+        names = [*self.playbook.probes, "identity", *(["tcp_ext"] if self.check.traffic else [])]
+        if not self.state_probes:
+            return await observer.visit(host, names)
+        names += list_comparison_probes(self.state_probes)
+        return await observer.visit_with(host, names, variants=self.state_probes)
 
     def _evaluate(self, snapshot: Snapshot) -> SymptomState:
         playbook, change = self.playbook, self.change

@@ -10,6 +10,7 @@ from typing import Any
 import structlog
 
 from bot import __version__, actions
+from bot.core.change.applied_state import list_comparison_probes
 from bot.core.diagnosis.checks import collect_unread_parts
 from bot.core.diagnosis.retained_visit import probes_to_keep
 from bot.core.hosts.host import Host, Inventory, Transport
@@ -20,7 +21,7 @@ from bot.core.report.report import HostReport
 from bot.core.report.request import RunRequest
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
-from bot.engine.change.lasting.compare import CONTEXT_PROBES, list_state_probes
+from bot.engine.change.lasting.compare import list_state_probes
 from bot.engine.change.lasting.index import StatesByHost, read_watched
 from bot.engine.diagnosis.compare import ComparingReader
 from bot.engine.diagnosis.expected_paths import ExpectedPaths
@@ -165,8 +166,7 @@ class BatchReader:
                     async with self._evaluation_lock:
                         await asyncio.sleep(0)
                         report = diagnose_host(host, visit, playbooks, params)
-                    state_probes = [probe.name for probe in self._list_state_probes(host.name)]
-                    kept_probes = [*state_probes, *CONTEXT_PROBES] if state_probes else []
+                    kept_probes = list_comparison_probes(self._list_state_probes(host.name))
                     result = drop_unneeded_facts(visit, report, playbooks, kept_probes), report
             except Exception:  # the leader retries the host and reports the error
                 log.exception("worker.host.failed", host=host.name)

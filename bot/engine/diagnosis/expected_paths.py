@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from bot.core.change.applied_state import list_comparison_probes
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.answer import PathReport
 from bot.core.path.causes import link_causes
@@ -91,8 +92,8 @@ class ExpectedPaths:
         other_probes = [name for name in probe_names if name != PROBE.name]
         observer = self.service.observer
         if self.list_extra_probes and (extra_probes := self.list_extra_probes(host.name)):
-            names = [*other_probes, *(probe.name for probe in extra_probes)]
-            visit = await observer.visit_with(host, names, variants=extra_probes, window=observer.window)
+            names = [*other_probes, *list_comparison_probes(extra_probes)]
+            visit = await observer.visit_with(host, names, variants=extra_probes)
         else:
             visit = await observer.visit(host, other_probes)
         if len(other_probes) == len(probe_names) or isinstance(visit, HostFailure):

@@ -158,11 +158,13 @@ class Observer:
         return await replace(self, probes={**self.probes, variant.name: variant}).quick_visit(host, [variant.name])
 
     async def visit_with(
-        self, host: Host, probe_names: Sequence[str], *, variants: Sequence[Probe[Any]], window: float
+        self, host: Host, probe_names: Sequence[str], *, variants: Sequence[Probe[Any]], window: float | None = None
     ) -> VisitResult:
         """Visit with another window, and with probes that the catalog lacks or has in another form."""
         probes = {**self.probes, **{variant.name: variant for variant in variants}}
-        return await replace(self, probes=probes, window=window).visit(host, probe_names)
+        return await replace(self, probes=probes, window=self.window if window is None else window).visit(
+            host, probe_names
+        )
 
     async def run_probes(self, host: Host, probe_names: Sequence[str]) -> RawVisit:
         probes = visit.with_dependencies(probe_names, self.probes)

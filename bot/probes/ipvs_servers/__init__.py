@@ -1,4 +1,4 @@
-"""Judges whether the real servers that a drain or prune names are in use. It is read only when one is being planned.
+"""Judges whether the real servers that a drain or prune names are in use, for its plan or when they have returned.
 
 It watches the service's packet counters for a few seconds, and reads all its connection entries. The server and up to
 eight others each get one test connection or datagram.
@@ -17,6 +17,8 @@ from bot.core.visit.units import Seconds
 
 PROTOCOL_FLAGS = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
 ENDPOINT = r"([0-9.]+|\[[0-9a-f:.]+\]):[0-9]+"
+MAX_FOUND_SERVERS = 6
+"""A search tests this many servers in one visit. Each takes three seconds."""
 
 # `ipvsadm -e` resets every option that it is not given, and `ipvsadm -S` omits the thresholds.
 READ_OPTIONS = (
@@ -101,6 +103,11 @@ def build_servers_probe(targets: Iterable[str]) -> Probe[IpvsServersFacts]:
     return with_parameters(PROBE, ipvs_servers=" ".join(valid_targets))
 
 
+def build_search_probe(servers: Iterable[tuple[str, str]]) -> Probe[IpvsServersFacts]:
+    """Test each (service, address) in any namespace where it has weight. A gate before 0.6.0 finds none."""
+    return build_servers_probe(format_target("0", service, address) for service, address in servers)
+
+
 def add_removed_server(
     probe: Probe[IpvsServersFacts], service: str, server: str, *, on_host: bool
 ) -> Probe[IpvsServersFacts]:
@@ -150,6 +157,7 @@ PROBE = Probe(
     script=read_script(
         __name__,
         "test_servers.sh",
+        MAX_FOUND_SERVERS=MAX_FOUND_SERVERS,
         TEST_SERVER=JUDGE_USE
         + read_script(__name__, "test_server.sh", REPORT_TESTS=REPORT_TESTS, READ_OPTIONS=READ_OPTIONS),
     ),

@@ -5,8 +5,25 @@
 [ -e /proc/net/ip_vs ] || exit 0
 export ipvs_removed_server
 set -f
+
+# Prints the targets of namespace 0 with each namespace in which they have weight.
+find_weighted_servers() {
+  printf '%s\n' "$NETNS" | while read -r inode pid _; do
+    # An empty table has three lines of headings.
+    { read -r _ && read -r _ && read -r _ && read -r _; } <"/proc/$pid/net/ip_vs" || continue
+    echo "namespace $inode"
+    if [ "$inode" = "$NETNS_SELF" ]; then ipvsadm -Sn; else nsenter -t "$pid" -n ipvsadm -Sn; fi
+  done | awk -v targets=" $ipvs_servers " -v limit="$MAX_FOUND_SERVERS" '
+    $1 == "namespace" { inode = $2 }
+    $1 == "-a" && !/ -w 0( |$)/ && index(targets, " 0 " $2 " " $3 " " $5 " ") && count++ < limit {
+      print inode, $2, $3, $5
+    }'
+}
+
+targets=$ipvs_servers
+case $targets in "0 "*) targets=$(find_weighted_servers 2>/dev/null) ;; esac
 # shellcheck disable=SC2086 # split into words on purpose
-set -- $ipvs_servers
+set -- $targets
 while [ $# -ge 4 ]; do
   namespace=$1 kind=$2 service=$3 server=$4
   shift 4

@@ -35,9 +35,15 @@ for file in /etc/systemd/system/*.wants/tuned.service /run/tuned/tuned.pid; do
   ! grep -sqiE '^[[:space:]]*reapply_sysctl[[:space:]]*=[[:space:]]*(0|n|f|off)' /etc/tuned/tuned-main.conf ||
     echo tuned-overrides
   grep -sh . /etc/tuned/active_profile /etc/tuned/post_loaded_profile | awk '{ print "tuned-active", $0 }'
-  grep -asHnE "^[[:space:]]*([[]|include[[:space:]]*=|(fs[.])?$NAMED_KEY)" /etc/tuned/profiles/*/tuned.conf \
-    /etc/tuned/*/tuned.conf /usr/lib/tuned/profiles/*/tuned.conf /usr/lib/tuned/*/tuned.conf |
-    awk '!/^[^=]*(secret|_key)/ { print "tuned-line", $0 }'
+  # tuned also takes a lone carriage return as the end of a line.
+  grep -asH '' /etc/tuned/profiles/*/tuned.conf /etc/tuned/*/tuned.conf /usr/lib/tuned/profiles/*/tuned.conf \
+    /usr/lib/tuned/*/tuned.conf | awk '{
+      path = substr($0, 1, index($0, ":"))
+      sub(/\r$/, "")
+      count = split(substr($0, length(path) + 1) " ", line, "\r")
+      for (i = 1; i <= count; i++) print "tuned-line", path (++number[path]) ":" line[i]
+    }' | grep -aE "^[^:]*:[0-9]+:[[:space:]]*([[]|include[[:space:]]*=|(fs[.])?$NAMED_KEY)" |
+    grep -avE '^[^=]*(secret|_key)'
   break
 done
 # A module that is built into the kernel has no initstate.

@@ -13,6 +13,7 @@ from bot.core.timestamps import format_timestamp
 from bot.engine.change.lasting.watch import StateWatch
 from bot.engine.change.recheck import recheck_fixes
 from bot.engine.change.symptom import SymptomState
+from bot.probes.ipvs_servers import MAX_FOUND_SERVERS, IpvsServersFacts, ServerUse, format_target
 from tests.fakes.approval import ALICE, build_change, make_slack_account
 from tests.fakes.changes import NODE, ChangeHarness
 from tests.support.action_cases import CATALOG, NETNS_FACTS, make_ipvs_facts, make_snapshot, server
@@ -46,15 +47,18 @@ def read_director(*servers, **timeouts):
     return with_facts(read_host(), ipvs=make_ipvs_facts("", **timeouts).model_copy(update={"real_servers": servers}))
 
 
+def read_tests(use, addresses):
+    targets = [format_target(HOST, SERVER["service"], address) for address in addresses]
+    tests = IpvsServersFacts(servers=dict.fromkeys(targets, ServerUse(use=use, count=1, options="-m -w 1")))
+    return with_facts(read_director(server()), ipvs_servers=tests)
+
+
 class Site(ChangeHarness):
     """Has the real actions, and stores their plans as applied an hour ago."""
 
     def __init__(self, root):
         super().__init__(root)
         self.service = self.bot(actions=CATALOG)
-
-    async def run_probe(self, _host, _probe):
-        return read_host()
 
     async def visit_with(self, *_args, **_kwargs):
         return self.visit_result()
@@ -119,6 +123,9 @@ VISITS = {
     "still pruned": (("ipvs.prune", SERVER), read_director, ""),
     "dead server is back": (("ipvs.prune", SERVER), lambda: read_director(server()), RETURNED),
     "server is back and healthy": (("ipvs.prune", SERVER), lambda: read_director(server(accepted=2)), ""),
+    "server passes its test": (("ipvs.prune", SERVER), lambda: read_tests("listening", ["10.0.2.2:80"]), ""),
+    "server only gets flows": (("ipvs.prune", SERVER), lambda: read_tests("flows", ["10.0.2.2:80"]), RETURNED),
+    "server awaits its test": (("ipvs.prune", SERVER), lambda: read_tests("silent", range(MAX_FOUND_SERVERS)), ""),
     "still drained": (("ipvs.drain", SERVER), lambda: read_director(server(weight=0)), ""),
     "drain has ended": (("ipvs.drain", SERVER), lambda: read_director(server(accepted=2)), RETURNED),
     "same timeout": (TIMEOUT, lambda: read_director(tcpfin=30), ""),
@@ -207,3 +214,15 @@ async def test_a_recheck_says_still_fixed_only_of_a_change_that_is_in_effect(sit
     site.visit_result = lambda: replace(read_host(**visit), taken=site.clock.now())
     await recheck_fixes(site.service)
     assert site.event_kinds()[-1] == last_event
+
+
+async def test_a_recheck_compares_the_visit_that_has_checked_the_finding(site, monkeypatch):
+    async def read_symptom(assessment):
+        assert [probe.name for probe in assessment.state_probes] == ["sysctl_net"]
+        return SymptomState(Effect.RESOLVED, "no drops", snapshot=replace(read_host("128"), taken=site.clock.now()))
+
+    monkeypatch.setattr("bot.engine.change.recheck.Assessment.run", read_symptom)
+    await site.add("c1", *SYSCTL, measured_at=format_timestamp(site.clock.now() - RECHECK_DELAY))
+    site.visit_result = lambda: pytest.fail("a second visit")
+    await recheck_fixes(site.service)
+    assert site.event_kinds()[-1] == "ChangeLost"

@@ -16,8 +16,6 @@ from bot.probes.identity import IdentityFacts
 from bot.probes.netns import NetnsFacts
 from bot.probes.units import UnitsFacts
 
-CONTEXT_PROBES = ("identity", "container_engine", "netns", "units")
-
 
 def list_state_probes(states: Sequence[AppliedState], actions: Mapping[str, Action[Any]]) -> list[Probe[Any]]:
     states_by_rule: dict[StateRule, list[AppliedState]] = {}

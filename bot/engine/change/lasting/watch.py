@@ -1,7 +1,7 @@
 """Compares the applied changes with the hosts that a run or a recheck reads, and records each loss."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
 from typing import Any
@@ -13,9 +13,9 @@ from bot.core.change.approval import IN_FLIGHT_STATES, ChangeState
 from bot.core.change.approval.lifetime import clear_loss, record_loss
 from bot.core.change.approval.record import Loss
 from bot.core.hosts.host import Host, Transport
-from bot.core.report.report import HostReport
+from bot.core.report.report import HostReport, Report
 from bot.core.timestamps import format_timestamp, parse_timestamp
-from bot.core.trends.lost_changes import add_lost_changes
+from bot.core.trends.lost_changes import add_lost_changes, list_open_losses
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.change.context import ChangeContext
@@ -72,6 +72,15 @@ class StateWatch:
             for report in reports
         ]
 
+    def add_open_losses(self, report: Report) -> Report:
+        """List the losses as still open, except on the hosts whose findings include them."""
+        now = self.context.clock.now()
+        listed = {finding.fingerprint for finding in report.still_open}
+        hosts = [host.host for host in report.hosts if not host.has_compared_changes]
+        losses = [loss for host in hosts for loss in list_open_losses(host, self.list_states(host), now)]
+        unlisted = [loss for loss in losses if loss.fingerprint not in listed]
+        return report.model_copy(update={"still_open": (*report.still_open, *unlisted)})
+
     async def compare(self, host: Host, snapshot: Snapshot) -> Mapping[AppliedState, StateReading | None]:
         """Record which changes are lost or in effect again. Raises StoreUnavailable."""
         comparison = StateComparison(snapshot, self.context.actions)
@@ -82,7 +91,7 @@ class StateWatch:
         not_holding = {state.change for state in readings.keys() - holding}
         regained = {state.change for state in holding if state.loss} - not_holding
         lost = {
-            state: await self._confirm_loss(host, comparison, state, reading)
+            state: reading
             for state, reading in readings.items()
             if reading and reading.difference and (reading.is_harmless or not state.loss)
         }
@@ -100,15 +109,6 @@ class StateWatch:
             for change in changes
             if change in drains
         ]
-
-    async def _confirm_loss(
-        self, host: Host, comparison: StateComparison, state: AppliedState, reading: StateReading
-    ) -> StateReading:
-        visit = await self.context.observer.run_probe(host, reading.follow_up) if reading.follow_up else None
-        if not isinstance(visit, Snapshot):
-            return reading
-        snapshot = replace(comparison.snapshot, outcomes={**visit.outcomes, **comparison.snapshot.outcomes})
-        return replace(comparison, snapshot=snapshot).read(state) or reading
 
     async def _is_unchanged_since(self, snapshot: Snapshot) -> bool:
         """The effect of a later change or a rollback during the run is no loss."""
