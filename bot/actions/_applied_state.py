@@ -5,10 +5,9 @@ from typing import Any
 
 from bot.core.change.applied_state import HOST_NAMESPACE, IN_EFFECT, AppliedState, StateReading, StateRule
 from bot.core.change.change import Change, HostCheck
-from bot.core.change.host_program import collapse_blanks
 from bot.core.change.ipvs_use import IN_USE, Use
 from bot.core.hosts.routing import format_route_key, is_default_route
-from bot.core.sysctl_key import list_names
+from bot.core.sysctl_key import list_names, read_settings
 from bot.core.trends.drift import has_result
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
@@ -29,8 +28,7 @@ _ANSWERING = frozenset(IN_USE) - {Use.FLOWS, Use.PINNED}
 
 
 def _list_sysctl(change: Change) -> Mapping[str, str]:
-    key, *_ = list_names(change.with_["key"])
-    return {key: collapse_blanks(str(change.with_["value"]))}
+    return {list_names(key)[0]: value for key, value in read_settings(change.with_).items()}
 
 
 def _list_sysctl_probes(states: Sequence[AppliedState]) -> Sequence[Probe[Any]]:

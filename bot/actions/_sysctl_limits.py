@@ -48,6 +48,7 @@ RISKS: tuple[tuple[str, Risk, str], ...] = (
     ("net.ipv4.ip_forward", Risk.HIGH, "the host starts forwarding packets between its networks"),
     ("net.bridge.*", Risk.HIGH, "it changes whether the firewall sees bridged packets"),
     *((f"net.ipv4.{key}", Risk.MEDIUM, "") for key in ("tcp_ecn", "tcp_sack", "tcp_window_scaling", "vs.conntrack")),
+    *((key, Risk.MEDIUM, "") for key in ("*.default_qdisc", "*.tcp_congestion_control", "*.tcp_fastopen")),
     ("net.netfilter.*", Risk.MEDIUM, "it changes how conntrack treats packets"),
 )
 
@@ -158,6 +159,61 @@ SAFE_RANGES: tuple[SafeRange, ...] = (
         "each conntrack lookup takes longer",
         "the table is locked while it is rehashed",
     ),
+    SafeRange(
+        "fs.file-max", 65_536, 2**63 - 1,
+        "processes fail to open files and sockets beyond {new}",
+        "open files take more memory",
+    ),
+    SafeRange(
+        "net.core.[rw]mem_default", 65_536, 33_554_432,
+        "new UDP and Unix sockets drop packets or block sooner",
+        "every new UDP or Unix socket may take that much memory",
+    ),
+    SafeRange(
+        "net.core.optmem_max", 10_240, 33_554_432,
+        "socket filters and multicast joins may fail with ENOBUFS",
+        "the options of a single socket may take that much memory",
+    ),
+    SafeRange(
+        "net.ipv4.tcp_notsent_lowat", 16_384, 2**32 - 1,
+        "senders wake up more often, which can reduce throughput",
+        "more unsent data waits in each socket",
+    ),
+    SafeRange(
+        "net.ipv4.tcp_retries2", 5, 30,
+        "an outage cuts connections sooner: after about 13 s at 5, and 100 s at 8",
+        "connections to dead peers linger",
+    ),
+    SafeRange(
+        "net.ipv4.tcp_syn_retries", 2, 10,
+        "connect() fails sooner during a short outage",
+        "connect() to a dead host hangs for longer",
+    ),
+    SafeRange(
+        "net.ipv4.tcp_synack_retries", 1, 10,
+        "clients on lossy paths fail to connect more often",
+        "a SYN flood occupies the SYN queue for longer",
+    ),
+    SafeRange(
+        "net.ipv4.udp_[rw]mem_min", 4_096, 1_048_576,
+        "UDP sockets drop packets sooner under memory pressure",
+        "every UDP socket may keep that much memory beyond udp_mem",
+    ),
+    SafeRange(
+        "net.netfilter.nf_conntrack_tcp_timeout_established", 600, 864_000,
+        "NAT and the firewall forget connections that are idle for {new} s",
+        "abandoned connections fill the conntrack table",
+    ),
+    SafeRange(
+        "net.netfilter.nf_conntrack_tcp_timeout_*_wait", 10, 3_600,
+        "late packets of closing connections are marked INVALID after {new} s",
+        "closed connections fill the conntrack table",
+    ),
+    SafeRange(
+        "net.netfilter.nf_conntrack_udp_timeout*", 10, 3_600,
+        "NAT and the firewall drop UDP replies after {new} idle seconds",
+        "finished flows fill the conntrack table",
+    ),
 )  # fmt: skip
 
 STRICT_RP_FILTER = ("net.ipv4.conf.*.rp_filter", "1")
@@ -173,3 +229,8 @@ MAX_MEMORY_DIVISOR = 4
 """The new limit may be at most the host's memory divided by this."""
 MIN_MEMORY_DIVISOR = 64
 """No limit is lowered below the host's memory divided by this. The kernel's own limits are 5 to 10 % of the memory."""
+
+
+def find_largest_value(key: str) -> int:
+    """Most sysctls are a C int. These two are wider, and their usual defaults are at the limit."""
+    return {"fs.file-max": 2**63 - 1, "net.ipv4.tcp_notsent_lowat": 2**32 - 1}.get(key, MAX_SYSCTL_VALUE)

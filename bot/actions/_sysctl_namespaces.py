@@ -4,6 +4,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from bot.core.sysctl_key import read_settings
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
 from bot.probes._listings.sysctls import SysctlListing, build_probe
@@ -18,7 +19,7 @@ _TYPEABLE_NAME = re.compile(r"[\w./@-]{1,32}", re.ASCII)
 
 def build_values_probe(params: Mapping[str, Any]) -> Probe[SysctlListing]:
     """A key that applies to the whole host, such as rmem_max, may appear in a pod too, but is read-only there."""
-    return build_probe([str(params["key"])], only_writable=True)
+    return build_probe(read_settings(params), only_writable=True)
 
 
 def list_values(snapshot: Snapshot, key: str) -> Mapping[str, str]:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from bot.actions._common import require_facts
 from bot.actions._sysctl_boot import add_drop_in, find_module_to_load, find_reload_source
+from bot.actions._sysctl_merge import merge_plans
 from bot.actions._sysctl_reset import (
     DROP_IN_PATH,
     advise_edit,
@@ -94,7 +95,16 @@ def reduce_to_files(plan: Plan) -> Plan | None:
     """The part of an applied plan that is left once something else has changed the value."""
     if not plan.lasting:
         return None
-    return _plan_only_files(plan, [OwnFile(*arguments) for _, _, _, _, *arguments in plan.lasting])
+    scripts = [argv for argv in (*plan.steps, *plan.lasting) if argv[2:3] in ((WRITE_FILE,), (REPLACE_FILE,))]
+    files = [OwnFile(*arguments) for _, _, _, _, *arguments in scripts]
+    identity_checks = [check for check in plan.verify if {"sysctl", READ_FILE}.isdisjoint(check.argv)]
+    guards = [check for check in plan.precondition if check.guard]
+    plans = []
+    for check in (check for check in (*plan.verify, *guards) if "sysctl" in check.argv):
+        name = check.argv[-1].replace("/", "@")
+        own_files = [file for file in files if file.path.endswith(f"-{name}.conf")]
+        plans.append(_plan_only_files(plan.model_copy(update={"verify": (*identity_checks, check)}), own_files))
+    return merge_plans(plans)
 
 
 def _add_files(runtime_plan: Plan, files: Sequence[OwnFile]) -> Plan:

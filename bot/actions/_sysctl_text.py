@@ -105,6 +105,31 @@ VALUE_TEXTS: Mapping[str, dict[str, ValueText]] = {
     "net.ipv4.tcp_sack": _build_toggle_texts(
         "selective acknowledgements", "loss recovery is slower", "only new connections use it"
     ),
+    "net.core.default_qdisc": {
+        name: ValueText(f"New interfaces get the qdisc {name}.")
+        for name in ("fq", "fq_codel", "fq_pie", "cake", "sfq", "codel", "pfifo_fast")
+    },
+    "net.ipv4.tcp_congestion_control": {
+        name: ValueText(f"New sockets use {name}.", "their throughput, and their share of a congested link, can change")
+        for name in ("bbr", "cubic", "reno", "htcp", "dctcp", "westwood", "hybla", "vegas")
+    },
+    "net.ipv4.tcp_fastopen": _build_toggle_texts(
+        "TCP Fast Open", "its users need one more round trip", "some middleboxes drop SYNs that carry data", "123"
+    ),
+    "net.ipv4.tcp_moderate_rcvbuf": _build_toggle_texts(
+        "receive buffer autotuning", "transfers over long paths become slower", "buffers can grow to tcp_rmem's maximum"
+    ),
+    "net.ipv4.tcp_no_metrics_save": {
+        "0": ValueText("New connections start with the metrics of earlier ones to the same peer."),
+        "1": ValueText("The metrics of closed connections are no longer cached."),
+    },
+    "net.ipv4.tcp_rfc1337": {
+        "0": ValueText("A reset ends a connection's TIME_WAIT."),
+        "1": ValueText("Connections in TIME_WAIT ignore resets."),
+    },
+    "net.ipv4.tcp_slow_start_after_idle": _build_toggle_texts(
+        "slow start after an idle period", "idle connections resume with a full burst", "idle connections resume slowly"
+    ),
     "net.ipv4.tcp_ecn": {
         **_build_toggle_texts("ECN", "congestion causes drops instead", "some middleboxes drop SYNs that request ECN"),
         "2": ValueText("Uses ECN only when an incoming connection requests it."),

@@ -1,14 +1,14 @@
 """Explains why `sysctl.set` would refuse a setting and value on any host."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from bot.actions._sysctl_limits import MAX_SYSCTL_VALUE
+from bot.actions._sysctl_limits import MAX_SYSCTL_VALUE, find_largest_value
 from bot.actions._sysctl_text import BUFFER_SIZE_KEYS, MEMORY_LIMIT_KEYS, PORT_RANGE_KEY, find_value_texts
 from bot.actions._sysctl_values import explain_forbidden_change, explain_unsafe_value, has_safe_range, parse_numbers
 from bot.core.change.host_program import collapse_blanks
 from bot.core.playbook.lint_spelling import find_setting
-from bot.core.sysctl_key import normalize_key
+from bot.core.sysctl_key import list_assignments, list_names, normalize_key
 from bot.probes.sysctl_keys import ALLOWED_KEY_PATTERN, is_secret
 
 _VALUE_FORMATS: Mapping[str, tuple[int, str]] = {
@@ -16,12 +16,36 @@ _VALUE_FORMATS: Mapping[str, tuple[int, str]] = {
     **dict.fromkeys(BUFFER_SIZE_KEYS, (3, "three numbers of bytes: minimum, default and maximum buffer size")),
     PORT_RANGE_KEY: (2, "two numbers: the first and the last port"),
 }
-KERNEL_MAX: Mapping[str, int] = {"net.ipv4.tcp_keepalive_probes": 255}
+KERNEL_MAX: Mapping[str, int] = {
+    "net.ipv4.tcp_keepalive_probes": 255,
+    "net.ipv4.tcp_retries2": 255,
+    "net.ipv4.tcp_syn_retries": 127,
+    "net.ipv4.tcp_synack_retries": 255,
+}
 """The largest value that the kernel accepts, where that is less than `MAX_SYSCTL_VALUE`."""
 _WIDEST_PORT_RANGE = "1024 65535"
+MAX_KEYS = 12
+"""The gate accepts 100 commands and checks in one change, and a persistent key needs eight."""
+
+
+def check_keys(keys: Sequence[str]) -> str | None:
+    if len(keys) > MAX_KEYS:
+        return f"a change sets at most {MAX_KEYS} keys, and this one has {len(keys)}"
+    names = [list_names(key)[0] for key in keys]
+    return next((f"{name} is given twice" for name in names if names.count(name) > 1), None)
 
 
 def validate_setting(params: Mapping[str, Any]) -> Mapping[str, str]:
+    if problems := _validate_key_and_value(params):
+        return problems
+    assignments = list_assignments(params)
+    reasons = [check_keys([key for key, _ in assignments])]
+    for key, value in assignments[1:]:
+        reasons += _validate_key_and_value({"key": key, "value": value}).values()
+    return next(({"also": reason} for reason in reasons if reason), {})
+
+
+def _validate_key_and_value(params: Mapping[str, Any]) -> Mapping[str, str]:
     key = params.get("key")
     value = params.get("value")
     if not isinstance(key, str):
@@ -62,7 +86,7 @@ def _validate_value(key: str, value: str) -> str | None:
     count, expected = _VALUE_FORMATS.get(key, (1, "one number"))
     if len(numbers) != count:
         return f"{key} needs {expected}, not {value!r}"
-    maximum = KERNEL_MAX.get(key, MAX_SYSCTL_VALUE)
+    maximum = KERNEL_MAX.get(key) or find_largest_value(key)
     if max(numbers) > maximum:
         return f"{key} can be at most {maximum}: the kernel rejects larger values"
     if key in MEMORY_LIMIT_KEYS:  # the rest depends on the memory of the host

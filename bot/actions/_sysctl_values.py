@@ -10,7 +10,6 @@ from bot.actions._sysctl_limits import (
     MAX_BUFFER_BYTES,
     MAX_MEMORY_DIVISOR,
     MAX_RAISE_FACTOR,
-    MAX_SYSCTL_VALUE,
     MIN_BUFFER_BYTES,
     MIN_EPHEMERAL_PORTS,
     MIN_MEMORY_DIVISOR,
@@ -18,6 +17,7 @@ from bot.actions._sysctl_limits import (
     SAFE_RANGES,
     STRICT_RP_FILTER,
     SafeRange,
+    find_largest_value,
     lowers_value,
 )
 from bot.actions._sysctl_text import (
@@ -31,6 +31,7 @@ from bot.actions._sysctl_text import (
     format_size,
 )
 from bot.core.report.report import Risk
+from bot.core.sysctl_key import TUNING_KEYS
 from bot.probes.sockstat import SockstatFacts
 from bot.probes.sysctl_keys import is_secret
 from bot.probes.sysctl_net import KEYS
@@ -49,7 +50,7 @@ _TRIPLE = 3
 
 def has_safe_range(key: str) -> bool:
     """Whether netdiag knows the valid values of this key and their effects. Any other key is high risk."""
-    return key in KEYS or bool(find_value_texts(key))
+    return key in KEYS or key in TUNING_KEYS or bool(find_value_texts(key))
 
 
 def explain_forbidden_change(key: str, old: str, new: str) -> str | None:
@@ -121,8 +122,8 @@ def describe_effect(key: str, old: str, new: str, sockstat: SockstatFacts | None
 
 
 def _check_numbers(key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None) -> str | None:
-    if max(new) > MAX_SYSCTL_VALUE:
-        return f"{key} can be at most {MAX_SYSCTL_VALUE}: the kernel rejects larger values"
+    if max(new) > find_largest_value(key):
+        return f"{key} can be at most {find_largest_value(key)}: the kernel rejects larger values"
     if safe_range := _find_safe_range(key):
         return _check_range(key, safe_range, old[0], new[0], sockstat)
     if key in MEMORY_LIMIT_KEYS:

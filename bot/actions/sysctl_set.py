@@ -1,4 +1,4 @@
-"""Sets one network sysctl, in the host's own network namespace or another one, or `fs.file-max`."""
+"""Sets network sysctls, in the host's own network namespace or another one, or `fs.file-max`."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -18,6 +18,7 @@ from bot.actions._common import (
     require_facts_of_namespace,
 )
 from bot.actions._sysctl_commands import CLEAR_VALUE, COMMANDS
+from bot.actions._sysctl_merge import merge_plans
 from bot.actions._sysctl_namespaces import build_values_probe, describe_other_values, list_values
 from bot.actions._sysctl_persist import (
     IN_HOST_NETNS,
@@ -26,7 +27,7 @@ from bot.actions._sysctl_persist import (
 )
 from bot.actions._sysctl_reset import describe_reset, is_set_at_boot
 from bot.actions._sysctl_text import MEMORY_LIMIT_KEYS, SOMAXCONN, SysctlChange, describe_setting
-from bot.actions._sysctl_validation import validate_offered_setting, validate_setting
+from bot.actions._sysctl_validation import check_keys, validate_offered_setting, validate_setting
 from bot.actions._sysctl_values import (
     depends_on_usage,
     describe_effect,
@@ -42,7 +43,7 @@ from bot.core.change.guide import Guide, Target
 from bot.core.change.host_program import collapse_blanks
 from bot.core.errors import RequestError, suggest_name
 from bot.core.report.report import Risk
-from bot.core.sysctl_key import find_interface, normalize_key
+from bot.core.sysctl_key import TUNING_KEYS, find_interface, list_assignments, normalize_key, write_settings
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
 from bot.probes._listings.sysctls import SysctlListing
@@ -70,15 +71,24 @@ class SysctlSet(NamespaceParams):
     persist: bool = False
     """Also write a file to /etc/sysctl.d, once the change is confirmed, so that the value survives a reboot. Only for
     the host's own namespace. Refused if another file would override it."""
+    also: str = Field(default="", max_length=2_000)
+    """Further settings, as "KEY=VALUE; KEY=VALUE". Either all of them are applied, or none."""
 
     @field_validator("key")
     @classmethod
     def _normalize_key(cls, key: str) -> str:
         return normalize_key(key)
 
+    def split(self) -> list["SysctlSet"]:
+        """The parameters of each setting."""
+        assignments = list_assignments(self.model_dump())
+        return [self.model_copy(update={"key": key, "value": value, "also": ""}) for key, value in assignments]
+
 
 TAKES_EFFECT_LATER: tuple[tuple[str, str], ...] = (
     ("net.core.[rw]mem_*", "open sockets keep their buffers"),
+    ("net.core.default_qdisc", "existing interfaces keep their qdisc"),
+    ("net.ipv4.tcp_congestion_control", "open connections and listeners keep their algorithm"),
     ("net.ipv4.conf.default.*", "existing interfaces keep their own setting"),
     ("net.ipv4.conf.*.rp_filter", "a higher value on `all` or on the interface, which takes precedence"),
 )
@@ -109,16 +119,16 @@ NOT_FIXED: tuple[tuple[str, str], ...] = (
 
 
 def parse_raw_params(raw_params: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Parse the usual form, `net.ipv4.tcp_fin_timeout=30`. Raises RequestError for more than one setting."""
+    """Parse the usual form, `net.ipv4.tcp_fin_timeout=30`. There may be several. Raises RequestError."""
     keys = [name for name in raw_params if "." in name]
-    if len(keys) > 1:
-        raise RequestError(f"a change sets one key: request {keys[0]} first, then the others")
     if not keys:
         return raw_params
-    if repeated_name := next((name for name in ("key", "value") if name in raw_params), ""):
+    if repeated_name := next((name for name in ("key", "value", "also") if name in raw_params), ""):
         raise RequestError(f'"{repeated_name}" is given twice: use KEY=VALUE, or key= and value=')
     other_params = {name: value for name, value in raw_params.items() if name not in keys}
-    return {**other_params, "key": keys[0], "value": raw_params[keys[0]]}
+    if any(";" in f"{key}{raw_params[key]}" for key in keys[1:]):
+        raise RequestError("a key or value cannot contain a semicolon")
+    return {**other_params, **write_settings({key: raw_params[key] for key in keys})}
 
 
 def list_settings(snapshot: Snapshot) -> Sequence[Target]:
@@ -140,6 +150,28 @@ def list_settings(snapshot: Snapshot) -> Sequence[Target]:
 
 
 def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
+    if not params.also:
+        return _plan_setting(params, snapshot)
+    settings = params.split()
+    if problem := check_keys([setting.key for setting in settings]):
+        return Refused(problem)
+    results = [_plan_setting(setting, snapshot) for setting in settings]
+    refusals = [result for result in results if isinstance(result, Refused)]
+    if refusal := next((refusal for refusal in refusals if not refusal.unneeded), None):
+        return refusal
+    unchanged = "; ".join(refusal.reason.partition(": ")[2] for refusal in refusals)
+    plans = [result for result in results if isinstance(result, Plan)]
+    if not plans:
+        return Refused.as_unneeded(unchanged)
+    merged = merge_plans(plans)
+    return merged.model_copy(update={"does": f"{merged.does} {unchanged}."}) if unchanged else merged
+
+
+def _is_read_by_diagnosis(key: str) -> bool:
+    return has_safe_range(key) and key not in TUNING_KEYS
+
+
+def _plan_setting(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
     value = collapse_blanks(params.value)
     problem = _check_syntax(params.key, value) or explain_forbidden_change(params.key, "", value)
     if problem:
@@ -170,7 +202,7 @@ def _read_old_value(params: SysctlSet, snapshot: Snapshot) -> tuple[Namespace, s
         if isinstance(result, Refused):
             return result
         namespace, sysctl_facts = result
-        if has_safe_range(params.key):
+        if _is_read_by_diagnosis(params.key):
             old = _read_known_key(params.key, namespace, sysctl_facts, snapshot)
         else:
             old = _read_other_key(params.key, namespace, snapshot)
@@ -203,12 +235,10 @@ def _refuse_ineffective_change(
 
 
 def build_other_keys_probe(changes: Sequence[SysctlSet]) -> Probe[SysctlKeysFacts] | None:
-    changes_without_safe_range = [change for change in changes if not has_safe_range(change.key)]
-    if changes and not changes_without_safe_range:
+    unread = [setting for change in changes for setting in change.split() if not _is_read_by_diagnosis(setting.key)]
+    if changes and not unread:
         return None
-    return build_sysctl_probe(
-        (change.key for change in changes_without_safe_range), (change.netns for change in changes_without_safe_range)
-    )
+    return build_sysctl_probe((setting.key for setting in unread), (setting.netns for setting in unread))
 
 
 def _read_other_key(key: str, namespace: Namespace, snapshot: Snapshot) -> str | Refused:
@@ -342,7 +372,7 @@ def _build_plan(
         impact=f"{impact}. Only the host changes: {other_values}" if other_values else impact,
         not_fixed="; ".join(_list_caveats(key)),
         undo=undo.model_copy(update={"readable": _list_readable_writes(nsenter, key, old)}),
-        other_sysctl="" if has_safe_range(key) else key,
+        other_sysctl=key if key in TUNING_KEYS or not has_safe_range(key) else "",
         readable=_list_readable_writes(nsenter, key, value),
         until_restart=UNTIL_RESTART.get(key, ""),
         replan=params.persist or depends_on_usage(key, old, value),
@@ -402,8 +432,10 @@ ACTION = Action(
         risk="low, medium or high, by the value",
         undo="the old value",
         example={"key": "net.ipv4.tcp_fin_timeout", "value": "30"},
-        value_params=frozenset({"value", "persist"}),
-        known_values={"key": {key: limits for key in KEYS if (limits := describe_limits(key))}},
+        value_params=frozenset({"value", "persist", "also"}),
+        known_values={
+            "key": {key: limits for key in (*KEYS, *sorted(TUNING_KEYS)) if (limits := describe_limits(key))}
+        },
         expand_shorthand=parse_raw_params,
         list_targets=list_settings,
         reads_request=build_values_probe,

@@ -38,7 +38,8 @@ def list_approval_gaps(policy: Policy) -> Iterator[str]:
         if rule.approve is None or any(group.slack_usergroup for group in groups):
             continue
         members = sorted({name for group in groups for name in group.people})
-        if len(members) == rule.approve.quorum and not all(may_approve_own(policy, risk) for risk in rule.risks):
+        allows_self_approval = rule.self_approval or all(may_approve_own(policy, risk) for risk in rule.risks)
+        if len(members) == rule.approve.quorum and not allows_self_approval:
             risks = " and ".join(risk for risk in Risk if risk in rule.risks)
             yield (
                 f"the rule for {risks} risk ({rule.hosts}) needs {format_count(rule.approve.quorum, 'approval')}, "

@@ -11,6 +11,7 @@ from bot.actions._sysctl_reset import DROP_IN_PATH
 from bot.core.change.applied_state import HOST_NAMESPACE
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.state_index import find_namespace
+from bot.core.change.sysctl_records import split_by_sysctl
 from bot.core.text import sanitize_text
 
 _PLAIN_HOST_NAME = re.compile(r"(?!(all|ungrouped)$)[A-Za-z0-9][A-Za-z0-9_.-]*")
@@ -89,7 +90,7 @@ def write_playbook(records: Sequence[ChangeRecord]) -> tuple[str, list[str]]:
             title = change.plan.title or change.plan.summary
             omissions.append(sanitize_text(f"{change.host}: {title} ({change.id}): {reason}", 600))
         else:
-            settings_by_host.setdefault(change.host, []).append(_describe_setting(record))
+            settings_by_host.setdefault(change.host, []).extend(map(_describe_setting, split_by_sysctl([record])))
     plays = [_build_play(host, settings) for host, settings in sorted(settings_by_host.items())]
     if not plays:  # Ansible rejects a playbook without a play
         plays = [{"name": "No sysctl is in effect", "hosts": "localhost", "gather_facts": False, "tasks": []}]

@@ -161,6 +161,10 @@ def write_policy(people: Sequence[InitialUser]) -> str:
         "# The highest risk at which users may approve their own changes: never, low, medium or high.",
         *(["# Set it to never once there is a second approver."] if is_single_user else []),
         f"self_approval: {'medium' if is_single_user else 'never'}",
+        "# To allow it only for some hosts, actions or risks, add `self_approval: true` to their rule.",
+        "",
+        _comment("owner_approval: true", "every approver may approve what a schedule or an alert has proposed"),
+        _comment("tuning_sysctls: true", "the rules also cover the keys of tuning guides, such as tcp_retries2"),
         "",
         _comment(
             f"halt: {{people: {min(len(people), 2)}}}", "approvers needed to clear the kill switch; any one can set it"
@@ -185,7 +189,7 @@ def write_sweeps(owner: str, channel: str) -> str:
         channel_line,
         _comment(
             f"    {'' if owner else '# '}owner: {write_value(owner or 'alice')}",
-            "a user in policy.yaml. Counts as the requester of proposed fixes",
+            "a user in policy.yaml, who is responsible for this sweep",
         ),
         _comment(
             "    quiet: silent",

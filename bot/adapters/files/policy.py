@@ -57,6 +57,7 @@ class _Rule(FileModel):
     risk: list[Risk] = Field(min_length=1)
     actions: list[str] = Field(default_factory=list)
     approve: _Approve | Literal["never"]
+    self_approval: bool | None = None
 
 
 class _Halt(FileModel):
@@ -86,6 +87,8 @@ class _PolicyFile(FileModel):
     freeze: list[WindowEntry] = Field(default_factory=list)
     assistants: _Assistants | None = None
     other_sysctls: list[str] = Field(default_factory=list)
+    tuning_sysctls: bool = False
+    owner_approval: bool = False
 
 
 def load_policy(directory: Path) -> Policy:
@@ -154,6 +157,8 @@ def read_policy(content: bytes, file: str, version: str) -> Policy:
         empty_reason="" if parsed.rules else f"{file} has no rules, so no change can be approved: add `rules`",
         text=text,
         other_sysctls=tuple(parsed.other_sysctls),
+        tuning_sysctls=parsed.tuning_sysctls,
+        owner_approval=parsed.owner_approval,
     )
 
 
@@ -217,6 +222,8 @@ def _check_rules(document: Document, parsed: _PolicyFile) -> Iterator[str]:
         for pattern in rule.actions:  # otherwise a typo would let a less strict rule apply
             if not any(fnmatchcase(action, pattern) for action in action_names):
                 yield f'{location}: actions: no action matches "{pattern}"{suggest_name(pattern, action_names)}'
+        if rule.self_approval is False and parsed.self_approval != "never":
+            yield f"{location}: a rule cannot override `self_approval: {parsed.self_approval}`; set that to never"
         if rule.approve == "never":
             continue
         if read_duration(rule.approve.ttl) is None:
@@ -243,7 +250,9 @@ def _convert_rule(document: Document, index: int, rule: _Rule) -> PolicyRule:
     if rule.approve != "never":
         approval = RuleApproval(rule.approve.people, tuple(rule.approve.from_), read_duration(rule.approve.ttl) or 0)
     location = str(document.locate(("rules", index)))
-    return PolicyRule(rule.hosts, frozenset(rule.risk), approval, tuple(rule.actions), location)
+    return PolicyRule(
+        rule.hosts, frozenset(rule.risk), approval, tuple(rule.actions), location, bool(rule.self_approval)
+    )
 
 
 def _check_sysctls(document: Document, parsed: _PolicyFile) -> Iterator[str]:

@@ -9,6 +9,7 @@ from bot.adapters.slack.typed_names import quote_word
 from bot.adapters.slack.typed_text import quote_reason
 from bot.core.durations import parse_duration
 from bot.core.errors import RequestError
+from bot.core.sysctl_key import TUNING_KEYS
 from bot.probes.sysctl_net import KEYS
 
 
@@ -40,7 +41,9 @@ def find_sysctl_key(typed: str) -> str:
     if _SYSCTL_KEY.fullmatch(typed):
         return typed
     name = typed.lower()
-    matches = [key for key in KEYS if key.endswith(f".{name.replace('-', '_')}") and name != "forwarding"]
+    matches = [
+        key for key in (*KEYS, *TUNING_KEYS) if key.endswith(f".{name.replace('-', '_')}") and name != "forwarding"
+    ]
     return matches[0] if len(matches) == 1 else SYSCTL_NAMES.get(name, "")
 
 
@@ -50,7 +53,7 @@ def count_sysctl_values(key: str) -> int | None:
         return 3
     if key.endswith("_range"):
         return 2
-    return 1 if key in KEYS else None
+    return 1 if key in KEYS or key in TUNING_KEYS else None
 
 
 def expand_sysctl_value(key: str, typed: str) -> str:

@@ -39,7 +39,7 @@ from bot.core.change.wording import (
     list_request_params,
 )
 from bot.core.durations import format_exact_duration
-from bot.core.people import format_actor
+from bot.core.people import format_actor, is_automated
 from bot.core.status.change import (
     ChangeStatus,
     Phase,
@@ -144,7 +144,7 @@ def describe_approval(record: ChangeRecord, policy: Policy) -> str:
 
 
 def _name_requester(record: ChangeRecord) -> str:
-    if record.asker.startswith("assistant:"):
+    if is_automated(record.asker):
         requester = record.asker
     else:
         requester = record.change.requester

@@ -148,7 +148,7 @@ class Plan(FrozenModel):
     done: str = _omit_if_empty()
     """The title as a result: "somaxconn 128 → 4096", "nginx.service restarted". Without it, the title is shown."""
     other_sysctl: str = _omit_if_empty()
-    """The key that it sets, if netdiag has no safe range for that key. The policy must list it in `other_sysctls`."""
+    """The keys that it sets and that the policy must allow separately, with spaces between them."""
     runs: Argv = _omit_if_empty(())
     """The command that the host runs for a step that only names a declared script."""
     readable: tuple[tuple[str, ...], ...] = _omit_if_empty(())

@@ -17,6 +17,7 @@ from bot.core.hosts.selector import selector_includes, term_matches
 from bot.core.hosts.window import TimeWindow, open_window_reason
 from bot.core.people import GROUP_NOT_FOUND_ERRORS, AccountStatus, Actor
 from bot.core.report.report import Risk
+from bot.core.sysctl_key import TUNING_KEYS
 
 RISK_ORDER = {Risk.LOW: 1, Risk.MEDIUM: 2, Risk.HIGH: 3}
 
@@ -33,6 +34,7 @@ class ApprovalRequirement:
     location: str = ""
     reason: str = field(default="", compare=False)
     """Which step the rule applies to, and at which risk: "service.restart is high risk"."""
+    allows_self_approval: bool = field(default=False, compare=False)
 
 
 class Refusal(StrEnum):
@@ -77,6 +79,7 @@ class PolicyRule:
     approve: RuleApproval | None
     actions: tuple[str, ...] = ()
     location: str = ""
+    self_approval: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,6 +122,10 @@ class Policy:
     text: str = ""
     other_sysctls: tuple[str, ...] = ()
     """Globs for the sysctls that may be set although netdiag has no safe range for them."""
+    tuning_sysctls: bool = False
+    """Without this, the `TUNING_KEYS` count as keys without a safe range, as they did when the policy was written."""
+    owner_approval: bool = False
+    """Whether the owner of a sweep or alert route may approve what it has proposed."""
 
 
 def explain_missing_policy(file: str) -> str:
@@ -169,17 +176,25 @@ def find_requirement(
                 reason = "cannot be rolled back, so it counts as high risk"
             if isinstance(requirement, PolicyDenial):
                 return requirement
-            return replace(requirement, reason=f"{action} {reason}")
+            allows_self_approval = rule.self_approval or may_approve_own(policy, rule_risk)
+            return replace(requirement, reason=f"{action} {reason}", allows_self_approval=allows_self_approval)
     return PolicyDenial(f"no policy rule allows {subject}: add one with risk [{rule_risk}] for this host")
 
 
 def check_other_sysctl(policy: Policy, key: str) -> PolicyDenial | None:
     """Deny a plan's `other_sysctl` unless the policy lists it. Rules were written for the keys with a safe range."""
-    if not key or any(
-        fnmatchcase(key.replace("/", "."), pattern.replace("/", ".")) for pattern in policy.other_sysctls
-    ):
-        return None
-    return PolicyDenial(f"netdiag has no safe range for {key}. To allow it, add it to `other_sysctls` in policy.yaml")
+    for name in key.split():
+        if any(fnmatchcase(name.replace("/", "."), pattern.replace("/", ".")) for pattern in policy.other_sysctls):
+            continue
+        if name not in TUNING_KEYS:
+            return PolicyDenial(
+                f"netdiag has no safe range for {name}. To allow it, add it to `other_sysctls` in policy.yaml"
+            )
+        if not policy.tuning_sysctls:
+            return PolicyDenial(
+                f"the policy does not cover {name}. To allow it, set `tuning_sysctls: true` in policy.yaml"
+            )
+    return None
 
 
 def combine_requirements(
@@ -206,6 +221,7 @@ def combine_requirements(
         description,
         strictest_requirement.location,
         strictest_requirement.reason,
+        all(requirement.allows_self_approval for requirement in requirements),
     )
 
 

@@ -11,6 +11,7 @@ from typing import Any
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.change import HostCheck
 from bot.core.change.sequence import follow_chain
+from bot.core.change.sysctl_records import split_by_sysctl
 from bot.core.hosts.routing import match_prefix
 from bot.core.report.report import EvidenceUnit, Finding, ManualStep, Offer, Severity
 from bot.core.report.traits import Intent
@@ -65,7 +66,7 @@ def list_current_changes(records: Iterable[ChangeRecord]) -> list[ApprovedChange
     """The latest change of each entry. `records` are applied changes, newest first."""
     latest: dict[tuple[str, str], ApprovedChange] = {}
     # A rollback restores a state that nobody chose, and which may be the original fault.
-    for change in (ApprovedChange(record) for record in records if not record.change.reverts):
+    for change in (ApprovedChange(record) for record in split_by_sysctl(records) if not record.change.reverts):
         latest.setdefault((change.netns, change.entry.about if change.entry else change.record.change.id), change)
     return list(latest.values())
 

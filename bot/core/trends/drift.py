@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.legacy_text import read_sysctl_checks
+from bot.core.change.sysctl_records import split_by_sysctl
 from bot.core.diagnosis.approved_changes import KEY_PARAMS_BY_KIND
 from bot.core.diagnosis.kernel_settings import is_same_value
 from bot.core.timestamps import parse_timestamp
@@ -90,7 +91,7 @@ def _find_applied_setting(
 def list_applied_settings(records: Iterable[ChangeRecord]) -> Sequence[AppliedSetting]:
     """The kernel settings that these changes set or, where the outcome is unknown, should have set."""
     settings = []
-    for record in records:
+    for record in split_by_sysctl(records):
         change = record.change
         if change.action != "sysctl.set" or record.state not in (ChangeState.DONE, ChangeState.UNKNOWN):
             continue
@@ -119,7 +120,7 @@ def attribute_netdiag_changes(
 ) -> Sequence[ConfigChange]:
     """Mark the changes (oldest first) that netdiag made: the first of an entry after netdiag set that value."""
     attributed_changes = list(changes)
-    for record in sorted(records, key=lambda record: record.intent_at or ""):
+    for record in sorted(split_by_sysctl(records), key=lambda record: record.intent_at or ""):
         params = record.change.with_
         kind = record.change.action.partition(".")[0]
         checks = record.change.plan.verify

@@ -10,9 +10,11 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Declined
 from bot.core.change.approval.lifetime import dismiss_loss
 from bot.core.change.change_request import MAX_REASON_LENGTH, DirectChangeRequest, NotProposed
 from bot.core.change.state_index import find_namespace, is_permanent, may_become_permanent
+from bot.core.change.sysctl_records import omit_superseded_sysctls
 from bot.core.errors import RequestError
 from bot.core.people import AccountStatus
 from bot.core.report.report import Offer
+from bot.core.sysctl_key import read_settings, write_settings
 from bot.core.text import sanitize_text
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.request import request_direct_change
@@ -22,20 +24,20 @@ from bot.engine.change.sequence import find_first_step, read_steps
 async def request_permanence(
     context: ChangeContext, record: ChangeRecord, account: AccountStatus, run: str
 ) -> Sequence[ChangeRecord]:
-    """One request for each sysctl of the change, on all of its hosts where that is still in effect."""
+    """One request for each step that sets sysctls, on all of its hosts where that is still in effect."""
     steps = [step for step in await _list_watched_steps(context, record) if may_become_permanent(step)]
     for other in record.change.others:
         if other_record := await context.store.get(other.change):
             steps += filter(may_become_permanent, await _list_watched_steps(context, other_record))
     if not steps:
         raise RequestError(f"{record.change.id} cannot be made permanent: {_explain_not_temporary(record)}")
-    hosts_by_setting: dict[tuple[str, str], list[str]] = {}
+    hosts_by_setting: dict[tuple[tuple[str, str], ...], list[str]] = {}
     for step in steps:
-        hosts_by_setting.setdefault((step.change.with_["key"], step.change.with_["value"]), []).append(step.change.host)
+        hosts_by_setting.setdefault((*read_settings(step.change.with_).items(),), []).append(step.change.host)
     reason = _extend_reason(f"make change {record.change.id} permanent", record)
     requests = [
-        DirectChangeRequest(",".join(hosts), "sysctl.set", {"key": key, "value": value, "persist": True}, reason)
-        for (key, value), hosts in hosts_by_setting.items()
+        DirectChangeRequest(",".join(hosts), "sysctl.set", {**write_settings(dict(settings)), "persist": True}, reason)
+        for settings, hosts in hosts_by_setting.items()
     ]
     return await _propose_all(context, requests, account, run)
 
@@ -98,9 +100,10 @@ async def _propose_all(
 
 async def _list_watched_steps(context: ChangeContext, record: ChangeRecord) -> list[ChangeRecord]:
     host = record.change.host
-    watched_ids = {state.change for state in (await context.state_index.read(host))[host]}
+    states = (await context.state_index.read(host))[host]
+    watched_ids = {state.change for state in states}
     steps = await read_steps(context, await find_first_step(context, record))
-    return [step for step in steps if step.change.id in watched_ids]
+    return [omit_superseded_sysctls(step, states) for step in steps if step.change.id in watched_ids]
 
 
 async def _list_lost_steps(context: ChangeContext, record: ChangeRecord) -> list[ChangeRecord]:

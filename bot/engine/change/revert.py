@@ -14,6 +14,7 @@ from bot.core.errors import RequestError
 from bot.core.hosts.host import Host
 from bot.core.people import AccountStatus
 from bot.core.report.report import Offer
+from bot.core.sysctl_key import read_settings
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.namespace_entry import enters_namespace, reenter_namespace
@@ -99,7 +100,7 @@ async def _list_persisting_changes(context: ChangeContext, steps: Sequence[Chang
         successor = await context.store.get(record.superseded_by) if record and record.superseded_by else None
         if successor and successor.state is ChangeState.DONE and not successor.change.plan.lasting:
             params = successor.change.with_
-            if params.get("persist") and params["value"] == step.with_.get("value"):
+            if params.get("persist") and read_settings(params).items() <= read_settings(step.with_).items():
                 changes.append(successor.change)
     return changes
 

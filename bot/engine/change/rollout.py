@@ -161,6 +161,9 @@ async def _find_common_approval(context: ChangeContext, changes: Sequence[Change
                 f"{host} needs {first_requirement.description}, "
                 f"but {other_host} needs {requirement.description}; request them separately"
             )
+        # Otherwise the requester's approval would change the first host, and then stop the rollout.
+        if first_requirement.allows_self_approval and not requirement.allows_self_approval:
+            raise NotProposed(f"{host} allows self-approval, but {other_host} does not; request them separately")
     return min((requirement for _, requirement in requirements), key=lambda requirement: requirement.ttl)
 
 

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from bot.core.change.approval import ChangeRecord
+from bot.core.change.sysctl_records import split_by_sysctl
 from bot.core.diagnosis.approved_changes import KEY_PARAMS_BY_KIND, ApprovedChange
 from bot.core.durations import HOUR
 from bot.core.report.leads import Lead, LeadKind, Relevance, format_age
@@ -16,7 +17,7 @@ def add_approved_changes(leads: Sequence[Lead], records: Sequence[ChangeRecord],
 
     A restart, a terminated process or a script leaves no trace in the configuration, so the latest is a lead itself.
     """
-    changes = list(map(ApprovedChange, records))
+    changes = list(map(ApprovedChange, split_by_sysctl(records)))
     all_leads = [_attribute(lead, changes) for lead in leads]
     latest = next((change for change in changes if change.kind not in KEY_PARAMS_BY_KIND), None)
     if latest is None:

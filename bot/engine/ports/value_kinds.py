@@ -45,6 +45,7 @@ SLACK_SILENCEABLE = _expiring("slack-silenceable", "{choices, channel, ts}", "wh
 SLACK_THREAD_RUN = _expiring("slack-thread-run", "{run}", "the first run of a thread, which is its subject")
 SLACK_VERDICT = _expiring("slack-verdict", "ParentMessage", "the message of a run, edited when it is fixed")
 SWEEP_EVIDENCE = _expiring("sweep-evidence", "{run, report}", "the report of a digest that is not posted yet")
+SWEEP_STARTER = _expiring("sweep-starter", "{actor}", "who started a run manually")
 THREAD = _expiring("thread", "RunThread", "the thread of a run, where its cards are posted")
 MAINTENANCE_NOTIFIED = _expiring(
     "upkeep-told", "{heard}", "who got a maintenance reminder; once expired, it is repeated"

@@ -19,6 +19,7 @@ from bot.core.sweep.next_run import LEASE_SECONDS, find_active_run, floor_to_sec
 from bot.core.sweep.run import RunPhase, SweepRun, run_message_key
 from bot.core.sweep.sweep import Sweep
 from bot.core.timestamps import format_timestamp
+from bot.engine.ports import value_kinds
 from bot.engine.ports.chat import Notifier
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource, SweepConfigSource
@@ -70,8 +71,8 @@ async def claim_due_run(context: SweepContext, sweep: Sweep, due: datetime) -> S
     return claimed_run
 
 
-async def claim_manual_run(context: SweepContext, sweep: Sweep) -> SweepRun:
-    """Claim a manually started run. Raises RequestError if one is in progress, and StoreUnavailable."""
+async def claim_manual_run(context: SweepContext, sweep: Sweep, starter: str = "") -> SweepRun:
+    """Claim a run for the actor with the key `starter`. Raises RequestError if one is in progress, and StoreUnavailable."""
     now = context.clock.now()
     active_run = find_active_run(await context.history.list_runs(sweep.name, phases=(RunPhase.RUNNING,)), now)
     if active_run is None:
@@ -79,6 +80,9 @@ async def claim_manual_run(context: SweepContext, sweep: Sweep) -> SweepRun:
         stored_runs = await context.history.list_runs(sweep.name, since=due)
         if any(run.due == due and run.phase is not RunPhase.MISSED for run in stored_runs):
             due += timedelta(seconds=1)  # due times are keys, and this second is taken
+        if starter:  # stored first, so that a process that takes the run over does not count it as scheduled
+            key = run_message_key(SweepRun(sweep.name, due, RunPhase.RUNNING))
+            await context.store.put_value(value_kinds.SWEEP_STARTER, key, {"actor": starter})
         sweep_run = await claim_due_run(context, sweep, due)
         if sweep_run is not None:
             return sweep_run

@@ -70,7 +70,7 @@ class SweepCommands:
         sweep = find_sweep(self.context.sweep_config.get_config(), name)
         policy = await current_policy(self.context.policy, self.context.store, self.context.clock)
         event = authorize_run(sweep, account, policy, self.context.clock.now())
-        run = await claim_manual_run(self.context, sweep)
+        run = await claim_manual_run(self.context, sweep, account.actor.key)
         await self.context.store.append([event])
         return sweep, run
 

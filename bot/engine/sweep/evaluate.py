@@ -2,16 +2,19 @@
 
 import asyncio
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import takewhile
 
 from bot.core.change.applied_state import DrainedServer
+from bot.core.errors import ConfigError
 from bot.core.faults.fault import Fault
 from bot.core.faults.lifecycle import update_removed_fault
 from bot.core.faults.silence import Silence
 from bot.core.hosts.host import Inventory
 from bot.core.hosts.window import open_window_reason
+from bot.core.people import Actor, actor_of_key
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.order import list_disabled
 from bot.core.report.report import Finding, HostReport, Report, Status
@@ -33,6 +36,7 @@ from bot.engine.change.offers import propose_offers
 from bot.engine.change.service import ChangeService
 from bot.engine.diagnosis.run import PlannedRun, build_report
 from bot.engine.faults.history import REOPEN_WINDOW, FaultHistory, changed_faults, exclude_expected_findings
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import FleetHistory, StorePort, VisitResults
 from bot.engine.sweep import evidence as sweep_evidence
@@ -81,7 +85,7 @@ class RunEvaluator:
             digest_input = await self._collect_digest_input(sweep, sweep_run, plan, report, all_faults, at)
             digest = build_digest(replace(digest_input, moved=moved_measures, drained=drained))
             digest = add_canaries(digest, _faults_with_offers(report, snapshots))
-            report = await self._propose_changes(plan, report, digest, snapshots)
+            report = await self._propose_changes(sweep_run, plan, report, digest, snapshots)
             if sweep.channel:  # stored first, so that a stored digest always has its evidence
                 await sweep_evidence.store_evidence(self.store, sweep_run, report, digest)
             evaluated_run = replace(sweep_run, phase=RunPhase.EVALUATED, digest=digest)
@@ -206,11 +210,12 @@ class RunEvaluator:
         return previous_runs
 
     async def _propose_changes(
-        self, plan: PlannedRun, report: Report, digest: Digest, snapshots: Mapping[str, Snapshot]
+        self, sweep_run: SweepRun, plan: PlannedRun, report: Report, digest: Digest, snapshots: Mapping[str, Snapshot]
     ) -> Report:
         fault_keys = faults_to_propose(digest)
         if not any(host in snapshots for host, _ in fault_keys):
             return report
+        requester = await self._find_starter(sweep_run) or plan.request.actor
         hosts_by_name = {host.name: host for host in plan.hosts}
         hosts = []
         for host in report.hosts:
@@ -222,12 +227,20 @@ class RunEvaluator:
                     hosts_by_name[host.host],
                     snapshots[host.host],
                     findings,
-                    plan.request.actor,
+                    requester,
                     plan.run,
                 )
                 host = host.model_copy(update={"proposals": proposals})  # noqa: PLW2901 - the same host, with its proposals
             hosts.append(host)
         return report.model_copy(update={"hosts": tuple(hosts)})
+
+    async def _find_starter(self, sweep_run: SweepRun) -> Actor | None:
+        """Whoever started the run manually. None if the policy makes the sweep's owner the requester of every run."""
+        with suppress(ConfigError):  # each proposal reports it
+            if not self.change_service.policy.policy().owner_approval:
+                return None
+        starter = await self.store.get_value(value_kinds.SWEEP_STARTER, run_message_key(sweep_run))
+        return actor_of_key(starter["actor"]) if starter else None
 
 
 async def unreported_runs(history: FleetHistory, sweep: Sweep, sweep_run: SweepRun) -> Sequence[SweepRun]:

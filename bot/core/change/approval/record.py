@@ -119,6 +119,8 @@ class ChangeRecord(FrozenModel):
     loss: Loss | None = Field(default=None, exclude_if=lambda loss: loss is None)
     superseded_by: str = Field(default="", exclude_if=lambda by: not by)
     """The later change that has set the same state."""
+    allows_self_approval: bool = Field(default=False, exclude_if=lambda allows: not allows)
+    """Whether its own rules did when it was proposed. This only selects whom to ask; each vote checks the policy."""
 
     @property
     def is_lost(self) -> bool:

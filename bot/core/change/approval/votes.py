@@ -9,12 +9,13 @@ from bot.core.change import policy as policy_rules
 from bot.core.change.approval.record import ChangeRecord, Conditions, Decision, Transitioned, Vote
 from bot.core.change.approval.transition_request import TransitionRequest
 from bot.core.change.approval.transition_table import TRANSITIONS, ChangeState, ChangeTransition
-from bot.core.change.change import Change
+from bot.core.change.change import Change, LaterStep, Plan
 from bot.core.change.policy import ApprovalRequirement, Policy, PolicyDenial, Refusal
 from bot.core.change.sequence import list_risks, list_steps, strictest_risk
 from bot.core.durations import format_exact_duration
 from bot.core.people import AccountStatus
-from bot.core.report.report import Finding
+from bot.core.report.report import Finding, Risk
+from bot.core.sysctl_key import TUNING_KEYS, read_settings
 from bot.core.timestamps import format_timestamp, parse_timestamp
 
 
@@ -23,7 +24,7 @@ def required_approval(change: Change, conditions: Conditions) -> ApprovalRequire
     if conditions.host.name != change.host:
         return PolicyDenial(f"the change is for {change.host}, not for {conditions.host.name}")
     requirements = []
-    for action, risk, reversible in list_risks(change):
+    for action, risk, reversible in list_risks(_raise_tuning_risk(change, conditions.policy)):
         requirement = policy_rules.find_requirement(
             conditions.policy, conditions.host, risk, reversible=reversible, action=action
         )
@@ -36,6 +37,20 @@ def required_approval(change: Change, conditions: Conditions) -> ApprovalRequire
     if reason := policy_rules.freeze_reason(conditions.policy, conditions.host, conditions.now):
         return PolicyDenial(f"changes are frozen on {change.host}: {reason}")
     return policy_rules.combine_requirements(conditions.policy, requirements)
+
+
+def _raise_tuning_risk(change: Change, policy: Policy) -> Change:
+    """A new safe range must not move a key to a weaker rule of an existing policy, not even for its rollback."""
+    if policy.tuning_sysctls:
+        return change
+
+    def judge(step: Change | LaterStep) -> Plan:
+        if step.action != "sysctl.set" or TUNING_KEYS.isdisjoint(read_settings(step.with_)):
+            return step.plan
+        return step.plan.model_copy(update={"risk": Risk.HIGH, "undo": None})
+
+    later = tuple(step.model_copy(update={"plan": judge(step)}) for step in change.later)
+    return change.model_copy(update={"plan": judge(change), "later": later})
 
 
 def create_proposal(
@@ -60,6 +75,8 @@ def create_proposal(
     if requirement.quorum > 1:
         rule_location = requirement.location.rpartition("/")[2]
         fields["approval_reason"] = f"{requirement.reason} ({rule_location})" if rule_location else requirement.reason
+    if requirement.allows_self_approval and not _allows_own_risk(change, conditions.policy):
+        fields["allows_self_approval"] = True
     record = record.model_copy(update=fields)
     document = change.model_dump(mode="json", by_alias=True)
     data = {
@@ -109,7 +126,7 @@ def approve_change(record: ChangeRecord, account: AccountStatus, conditions: Con
     quorum = max(requirement.quorum, record.people)
     if any(vote.person == voter for vote in record.votes):
         return transition.refuse(f"{voter} has already approved; {quorum - len(record.votes)} more needed")
-    is_self_approval = voter in names_of_requester(record, conditions.policy)
+    is_self_approval = _is_own_change(voter, record, conditions.policy)
     reason_data = limit_reason(reason)
     vote = Vote(
         person=voter,
@@ -215,7 +232,8 @@ def find_counted_voter(
         return PolicyDenial(
             f"{requester} requested it but is not in the access policy: add them under `people`, then run it again"
         )
-    if voter in names_of_requester(record, policy) and not may_requester_vote(record, policy):
+    allows_self_approval = requirement.allows_self_approval or _allows_own_risk(record.change, policy)
+    if _is_own_change(voter, record, policy) and (is_by_assistant(record) or not allows_self_approval):
         other_approvers = policy_rules.format_approvers(
             policy, requirement.groups, without=names_of_requester(record, policy)
         )
@@ -235,8 +253,22 @@ def is_by_assistant(record: ChangeRecord) -> bool:
 
 
 def may_requester_vote(record: ChangeRecord, policy: Policy) -> bool:
-    """Whether the requester's own approval counts. It never does if an assistant made the request for them."""
-    return not is_by_assistant(record) and policy_rules.may_approve_own(policy, strictest_risk(record.change))
+    """Whether to ask the requester too. Their approval never counts if an assistant made the request for them."""
+    if is_by_assistant(record):
+        return False
+    return record.allows_self_approval or _allows_own_risk(record.change, policy) or _allows_owner(record, policy)
+
+
+def _allows_own_risk(change: Change, policy: Policy) -> bool:
+    return policy_rules.may_approve_own(policy, strictest_risk(_raise_tuning_risk(change, policy)))
+
+
+def _allows_owner(record: ChangeRecord, policy: Policy) -> bool:
+    return policy.owner_approval and record.asker.startswith(("schedule:", "alert:"))
+
+
+def _is_own_change(voter: str, record: ChangeRecord, policy: Policy) -> bool:
+    return voter in names_of_requester(record, policy) and not _allows_owner(record, policy)
 
 
 def names_of_requester(record: ChangeRecord, policy: Policy) -> frozenset[str]:

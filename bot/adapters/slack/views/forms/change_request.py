@@ -45,6 +45,7 @@ from bot.core.change.change_request import MAX_REASON_LENGTH
 from bot.core.change.guide import Target
 from bot.core.errors import RequestError
 from bot.core.hosts.endpoint import is_named
+from bot.core.sysctl_key import write_settings
 
 CALLBACK = "wish.form"
 HOST = "wish.host"
@@ -62,10 +63,10 @@ def build_change_request_form(
 ) -> dict[str, Any]:
     """Build the form. `targets` is None until the host has been checked. `notice` is an error or a progress note."""
     action_name = "".join(filled.playbooks)
-    sysctl_key = next((name for name in filled.params if "." in name), "")  # typed as `net.core.somaxconn=4096`
-    if sysctl_key and filled.params.keys().isdisjoint({"key", "value"}):
-        other_params = {name: value for name, value in filled.params.items() if name != sysctl_key}
-        filled = replace(filled, params={**other_params, "key": sysctl_key, "value": filled.params[sysctl_key]})
+    settings = {name: value for name, value in filled.params.items() if "." in name}  # as in `net.core.somaxconn=4096`
+    if settings and filled.params.keys().isdisjoint({"key", "value", "also"}):
+        other_params = {name: value for name, value in filled.params.items() if name not in settings}
+        filled = replace(filled, params={**other_params, **write_settings(settings)})
     if real_server := catalog.inventory.hosts.get(filled.params.get("real_server", "")):  # "drain web-2 on lb-1"
         filled = replace(filled, params={**filled.params, "real_server": real_server.address})
     blocks: list[Block] = [rich_text_block(text_line(text_run(notice, bold=True, max_length=1_000)))] if notice else []
@@ -78,8 +79,9 @@ def build_change_request_form(
         blocks += _list_fields(catalog.actions[action_name], filled, targets)
     elif filled.params:
         blocks.append(_arguments_field([quote_word(f"{name}={value}") for name, value in filled.params.items()]))
-    # In a filled-in form, unused options come last, so that a phone shows everything that is submitted.
-    unused_options = [block for block in blocks if filled.rest and filled.params and _is_unused_option(block)]
+    # Unused options come last, so that a phone shows the required reason. Timeouts have only options, which stay.
+    has_required_value = any(block["block_id"] not in (HOST, ACTION) for block in blocks if _is_required(block))
+    unused_options = [block for block in blocks if (filled.params or has_required_value) and _is_unused_option(block)]
     blocks = [*(block for block in blocks if block not in unused_options), _reason_field(filled.rest), *unused_options]
     if not origin.channel:
         blocks.append(build_input(CHANNEL, "Channel", build_channel_menu(CHANNEL)))
@@ -162,6 +164,10 @@ def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] 
     other_words = [quote_word(f"{name}={value}") for name, value in filled.params.items() if name not in shown_params]
     if action.takes_any_key or other_words:
         yield _arguments_field(other_words)
+
+
+def _is_required(block: Block) -> bool:
+    return block["type"] == "input" and not block.get("optional")
 
 
 def _is_unused_option(block: Block) -> bool:
