@@ -277,7 +277,10 @@ def load_settings(
             if isinstance(error, PermissionError):
                 denied.append(key)
     values["playbooks"] = _find_playbooks(
-        values["playbooks"], Path(values["state"]), without_builtin="playbooks" in options
+        values["playbooks"],
+        Path(values["state"]),
+        without_builtin="playbooks" in options,
+        is_default="playbooks" not in sourced,
     )
     try:
         return Settings(**values).set_origins(
@@ -335,13 +338,15 @@ def _default_values(env: Mapping[str, str], file: Path | None) -> dict[str, Any]
     return {
         "state": SYSTEM_STATE_DIR if is_system else state_home / "netdiag",
         "inventory": SYSTEM_CONFIG_FILE.parent if is_system else Path("inventory"),
-        "playbooks": playbooks_dir if os.path.isdir(playbooks_dir) else (),
+        "playbooks": playbooks_dir,
     }
 
 
-def _find_playbooks(configured: Any, state: Path, *, without_builtin: bool) -> PlaybookDirectories:
+def _find_playbooks(configured: Any, state: Path, *, without_builtin: bool, is_default: bool) -> PlaybookDirectories:
     """Layer the configured directories on top of the built-in playbooks. `without_builtin` omits the built-in ones."""
     packaged = find_packaged_playbooks()
+    if is_default and not os.path.isdir(configured):
+        return PlaybookDirectories((packaged,), packaged, state / "packs", optional=configured)
     if isinstance(configured, list | tuple):
         parts = configured
     elif os.path.exists(configured):

@@ -56,11 +56,7 @@ def check_change_support(name: str, access: HostAccess, summary: str) -> Iterato
     if access.at_logout is LogoutBehavior.KILLED:
         yield DoctorFinding(name, "fault", KILLED_AT_LOGOUT, EXCLUDE_USER_ADVICE.format(user=access.killed_user))
     elif not access.missing_tools:
-        if access.gate:
-            allowed_actions = dict.fromkeys(rule.split()[0] for rule in access.gate.rules if rule != "read")
-        else:
-            allowed_actions = {}
-        if allowed_actions:
+        if access.gate and any(rule != "read" for rule in access.gate.rules):
             mode = "gate"
         elif access.gate:
             mode = "gate, read-only"
@@ -68,8 +64,7 @@ def check_change_support(name: str, access: HostAccess, summary: str) -> Iterato
             mode = "no SSH key"
         else:
             mode = "this key is root"
-        allowed_note = f" (allows {format_first_names(list(allowed_actions), 8)})" if allowed_actions else ""
-        detail = f"{mode}{allowed_note}; {summary}"
+        detail = f"{mode}; {summary}"
         yield DoctorFinding(name, "ok", f"{detail}\n{'; '.join(_list_notes(access))}", mode=mode)
 
 

@@ -30,6 +30,7 @@ from bot.app.doctor_finding import (
     get_username,
     is_permission_error,
 )
+from bot.app.doctor_rules import check_rules
 from bot.app.doctor_running import check_bot
 from bot.app.doctor_store import AUDIT_STATES, GIGA, MEGA, MIN_FREE_BYTES, check_store
 from bot.app.on_call import check_on_call, connect_pagerduty
@@ -44,6 +45,7 @@ from bot.core.playbook.playbook import Playbook
 from bot.core.report.order import describe_packs
 from bot.core.sweep.sweep import SweepConfig
 from bot.core.text import format_count
+from bot.engine.diagnosis.check_access import AccessResult
 from bot.engine.ports.store import StoreUnavailable
 from bot.settings import Settings
 
@@ -72,6 +74,7 @@ class Installation:
         self.settings = settings
         self.target = target
         self.compare_running = compare_running
+        self.access: Sequence[tuple[str, AccessResult]] = ()
 
     @cached_property
     def inventory(self) -> Inventory:
@@ -243,6 +246,7 @@ async def _check_hosts(installation: Installation) -> AsyncIterator[DoctorFindin
         yield DoctorFinding("hosts", "skipped", "not checked, because the target is none")
         return
     results = await check_hosts(installation.settings, installation.target, lambda _done, _total, _host: None)
+    installation.access = results
     for name, result in results:
         if isinstance(result, HostFailure):
             yield DoctorFinding(name, "unknown", f"{result.cause}: {result.reason}", result.remedy)
@@ -261,6 +265,11 @@ async def _check_hosts(installation: Installation) -> AsyncIterator[DoctorFindin
             change_findings = () if is_broken else check_change_support(name, result, summary)
             for finding in (*problems, *change_findings):
                 yield finding
+
+
+async def _check_gate_rules(installation: Installation) -> AsyncIterator[DoctorFinding]:
+    for finding in check_rules(installation.access):
+        yield finding
 
 
 async def _check_slack(installation: Installation) -> AsyncIterator[DoctorFinding]:
@@ -366,4 +375,5 @@ CHECKS: dict[str, DoctorCheck] = {
     "alerts": _check_alerts,
     "slack": _check_slack,
     "hosts": _check_hosts,
+    "gate rules": _check_gate_rules,
 }

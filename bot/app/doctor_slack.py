@@ -43,6 +43,8 @@ async def check_slack(
         extra_checks=run_extra_checks,
     ):
         finding = finding_from_row(row)
+        if finding.about == "audit channel" and not settings.slack_audit_channel:
+            finding = replace(finding, state="skipped")
         yield replace(finding, about=f"slack {finding.about}")
     for finding in extra_findings:
         yield finding

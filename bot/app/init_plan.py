@@ -2,13 +2,14 @@
 
 import asyncio
 import re
+import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 import bot
-from bot.adapters.files import policy, strict_yaml, sweeps
+from bot.adapters.files import gate_rules, policy, strict_yaml, sweeps
 from bot.adapters.files.initial_config import InitialUser, write_hosts, write_policy, write_settings, write_sweeps
 from bot.adapters.files.inventory import DEFAULT_DIRECTORY, FILES, MAX_BYTES, load_inventory, locate_inventory, netdiag
 from bot.adapters.files.inventory.draft import build_inventory
@@ -20,7 +21,7 @@ from bot.adapters.ssh.gate_key import GATE_KEY, create_gate_key
 from bot.adapters.ssh.host_keys import HostKeyReader, PresentedKey
 from bot.adapters.ssh.plan import DEFAULT_KEYS, LoginPlan, LoginPlanner
 from bot.adapters.ssh.trust import SSH_PORT
-from bot.app.system import terminal_actor
+from bot.app.system import resolve_name, terminal_actor
 from bot.core.change.policy import find_person
 from bot.core.errors import ConfigError, RequestError
 from bot.core.hosts.host import Host, HostFailure, Inventory, Transport
@@ -56,6 +57,10 @@ class Setup:
     def known_hosts(self) -> Path:
         candidates = [directory / KNOWN_HOSTS for directory in (self.config_dir, _get_directory(self.inventory))]
         return next((file for file in candidates if file.is_file()), candidates[0])
+
+    @property
+    def rules_file(self) -> Path:
+        return self.config_dir / gate_rules.FILE
 
     def has_file(self, name: str) -> bool:
         return find_file(self.config_dir, name).exists()
@@ -250,6 +255,15 @@ def plan_sweeps(setup: Setup, owner: str, channel: str) -> list[FileChange]:
     return [FileChange(find_file(setup.config_dir, sweeps.FILE), None, write_sweeps(owner, channel).encode())]
 
 
+async def plan_gate_rules(setup: Setup, inventory: Inventory, *, allows_fixes: bool) -> list[FileChange]:
+    """A test connection names its destination as the inventory does, or by its address."""
+    hosts = [*inventory.hosts.values(), *(plan.host for plan in plan_logins(setup.settings, inventory))]
+    names = [name for name in dict.fromkeys(host.address for host in hosts) if re.fullmatch(r"[\w.:-]+", name, re.A)]
+    resolved = await asyncio.gather(*map(resolve_name, names)) if allows_fixes else []
+    addresses = [*names, *(address for found in resolved for address in sorted(found))]
+    return [FileChange(setup.rules_file, None, gate_rules.write_rules(addresses, allows_fixes=allows_fixes).encode())]
+
+
 def plan_settings(setup: Setup, config: Path | None) -> list[FileChange]:
     """netdiag.toml, if later commands would not find the files without it."""
     inventory_path = setup.settings.inventory
@@ -274,7 +288,9 @@ def find_owner(setup: Setup) -> str:
     return find_person(access_policy, terminal_actor()) or next(iter(access_policy.people), "")
 
 
-def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool, is_whole_inventory: bool = True) -> str:
+def format_host_setup(
+    plans: Sequence[LoginPlan], *, ansible: bool, is_whole_inventory: bool = True, rules_file: Path | None = None
+) -> str:
     """The commands or Ansible plays that give netdiag access to the hosts; "" if none needs any."""
     plans_by_login: dict[tuple[str, bool], list[LoginPlan]] = {}
     for plan in plans:
@@ -288,15 +304,16 @@ def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool, is_whole_inv
             host_pattern = "all"
         key = find_public_key(group_plans[0])
         if gate:
-            scripts.append(_format_gate_setup(user, group_plans[0].host, host_pattern, ansible=ansible))
+            scripts.append(_format_gate_setup(user, group_plans[0].host, host_pattern, rules_file, ansible=ansible))
         else:
             scripts.append(_format_user_setup(user, key, host_pattern, ansible=ansible))
     return "\n\n".join(scripts)
 
 
-def _format_gate_setup(user: str, example_host: Host, hosts: str, *, ansible: bool) -> str:
+def _format_gate_setup(user: str, example_host: Host, hosts: str, rules_file: Path | None, *, ansible: bool) -> str:
     user_option = "" if user == "netdiag" else f" --user {user}"
-    generate_command = f"netdiag gate script{user_option} > netdiag-gate.sh\n"
+    limits_option = f" --limits {shlex.quote(str(rules_file))}" if rules_file else ""
+    generate_command = f"netdiag gate script{user_option}{limits_option} > netdiag-gate.sh\n"
     if ansible:
         return f"{generate_command}ansible '{hosts}' --become -m ansible.builtin.script -a netdiag-gate.sh"
     port_option = f" -p {example_host.port}" if example_host.port != SSH_PORT else ""

@@ -13,6 +13,7 @@ from bot.adapters.files.alerts import FileAlerts
 from bot.adapters.files.fleet import FileInventory, FilePlaybooks
 from bot.adapters.files.inventory import locate_inventory
 from bot.adapters.files.on_call import FileOnCall
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.files.playbooks.load import load_playbooks, load_valid_playbooks
 from bot.adapters.files.policy import FilePolicy
 from bot.adapters.files.source import NO_FILE, FileSource
@@ -244,10 +245,11 @@ def open_fleet_files(
         read_hosts,
         (lambda error: load_valid_hosts(settings, error)) if is_service else None,
     )
+    directories = PlaybookDirectories.of(settings.playbooks)
     playbook_source = FilePlaybooks(
-        settings.playbooks,
-        lambda: load_playbooks(settings.playbooks, catalog, action_catalog),
-        (lambda _error: load_valid_playbooks(settings.playbooks, catalog, action_catalog)) if is_service else None,
+        directories,
+        lambda: load_playbooks(directories.refresh(), catalog, action_catalog),
+        (lambda _error: load_valid_playbooks(directories.refresh(), catalog, action_catalog)) if is_service else None,
     )
     return inventory_source, playbook_source
 

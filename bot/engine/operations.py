@@ -30,6 +30,7 @@ from bot.core.report.counts import (
     MAX_LISTED_ROWS,
     MAX_ROWS,
     NETNS_PARAM,
+    CountedThing,
     CountsReport,
     HostCounts,
 )
@@ -267,6 +268,18 @@ class OperationsService:
         return report.model_copy(update={"unlogged": await self._log_view(request.actor, report, "pods")})
 
     async def count(self, kind: str, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> CountsReport:
+        report = await self._read_topic(kind, request, on_progress)
+        if report.thing == CountedThing.SYSCTL and report.comparison and not report.match:
+            # Its table has only the common keys, but hosts differ in the same way whichever command asks.
+            listing = await self._read_topic("sysctls", replace(request, run=report.run), lambda _progress: None)
+            report = report.model_copy(update={"comparison": listing.comparison or report.comparison})
+        view = report.thing if report.is_table else "show"
+        details = {"topic": report.thing, "match": report.match, "netns": report.netns}
+        return report.model_copy(update={"unlogged": await self._log_view(request.actor, report, view, **details)})
+
+    async def _read_topic(
+        self, kind: str, request: RunRequest, on_progress: Callable[[RunProgress], None]
+    ) -> CountsReport:
         from bot.core.show.compare import compare_hosts  # noqa: PLC0415 - loaded on first use
         from bot.engine.show import read, topics  # noqa: PLC0415 - loaded on first use
 
@@ -307,12 +320,9 @@ class OperationsService:
             fields["comparison"] = await compute(
                 is_large, compare_hosts, hosts, topic.identify, is_ordered=topic.is_ordered
             )
-        report = CountsReport(
+        return CountsReport(
             **fields, schema_=f"netdiag.{topic.name}/1", thing=topic.name, match=match, netns=netns, hosts=hosts
         )
-        view = topic.name if report.is_table else "show"
-        unlogged = await self._log_view(request.actor, report, view, topic=topic.name, match=match, netns=netns)
-        return report.model_copy(update={"unlogged": unlogged})
 
     async def read_private(self, request: PrivateRequest, account: AccountStatus) -> PrivateAnswer:
         from bot.engine.show import private  # noqa: PLC0415 - loaded on first use

@@ -16,7 +16,7 @@ from bot.core.playbook.playbook import Playbook
 
 ANSIBLE_CONFIG = "ansible.cfg"
 VARIABLE_DIRECTORIES = ("group_vars", "host_vars")
-CONFIG_FILE_STEMS = ("policy", "oncall", "sweeps", "alerts", "known_hosts", "netdiag")
+CONFIG_FILE_STEMS = ("policy", "oncall", "sweeps", "alerts", "known_hosts", "netdiag", "gate-rules")
 
 
 T = TypeVar("T")
@@ -97,7 +97,7 @@ class FilePlaybooks(DirectorySource[Mapping[str, Playbook]]):
         return LiveMapping(lambda: self.value)
 
     def files(self) -> Iterable[Path]:
-        for directory in self._location.layers:
+        for directory in self._location.refresh().layers:
             yield from list_pack_files(directory)
         if self._location.fetched:
             yield self._location.fetched

@@ -53,7 +53,7 @@ async def check_workspace(
                 yield await _check_channel(api, "audit channel", audit_channel, "set slack_audit_channel to its id")
             else:
                 status_text = "not set: audit log checkpoints are not posted"
-                yield "audit channel", False, status_text, "slack_audit_channel"
+                yield "audit channel", False, status_text, "set slack_audit_channel to a channel ID"
             for subject, channel in (other_channels or {}).items():
                 yield await _check_channel(api, subject, channel, "set it to a channel id")
             if extra_checks is not None:

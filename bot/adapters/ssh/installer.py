@@ -98,8 +98,11 @@ def restrict_key(key: str, source: str = "") -> str:
     return f'restrict,{from_option}command="sudo -n {GATE_PATH}" {match[1]} netdiag'
 
 
-def write_installer(keys: Sequence[str], user: str = "netdiag", source: str = "") -> str:
-    """The installer. The same release, plugins and arguments always give the same text. Raises RequestError."""
+def write_installer(keys: Sequence[str], user: str = "netdiag", source: str = "", limits: str = "") -> str:
+    """The installer, with the validated text of a rules file if there is one. Raises RequestError.
+
+    The same release, plugins and arguments always give the same text.
+    """
     if user == "root" or not re.fullmatch(r"[a-z_][a-z0-9_-]{0,31}", user):
         raise RequestError(f'the gate needs an unprivileged user of its own, such as netdiag, not "{user}"')
     unpack_script = ""
@@ -114,9 +117,11 @@ def write_installer(keys: Sequence[str], user: str = "netdiag", source: str = ""
         "ROOT_RULE": SUDO_RULE,
     }
     main_script = read_script(requests.__name__, "sessions.sh")
+    main_script += f"NEW_LIMITS={quote(limits)}\n" + read_script(requests.__name__, "install_limits.sh")
     main_script += read_script(
         requests.__name__, "install.sh", LOGIN=user, AUTHORIZED_KEYS=authorized_keys, **variables
     )
     # Nothing runs before the last line, so a truncated copy changes nothing.
-    header = "#!/bin/sh\n# Installs the netdiag gate. Run as root: sh FILE [install | prune | uninstall]\n"
+    usage = "sh FILE [install | replace-limits | prune | uninstall]"
+    header = f"#!/bin/sh\n# Installs the netdiag gate. Run as root: {usage}\n"
     return f'{header}main() {{\n{main_script}}}\nunpack() {{\n{unpack_script}}}\nmain "$@"\n'

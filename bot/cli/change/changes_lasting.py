@@ -12,6 +12,7 @@ from bot.cli.options import ChangeArgument, Format, FormatOption, InventoryOptio
 from bot.cli.views import change as view
 from bot.core.change.applied_state import Persistence
 from bot.core.change.approval import ChangeRecord
+from bot.core.change.sysctl_records import omit_superseded_sysctls
 from bot.core.people import AccountStatus
 from bot.core.status.change import change_status
 from bot.engine.change.lasting.search import list_by_persistence
@@ -89,7 +90,9 @@ def export(
 
     async def work(app: "App", _user: AccountStatus) -> Sequence[ChangeRecord]:
         persistence = await app.operations.read_persistence()
-        return await list_by_persistence(app.store, app.inventory, host or "", persistence, list(Persistence))
+        records = await list_by_persistence(app.store, app.inventory, host or "", persistence, list(Persistence))
+        states = await app.change_service.state_index.read()
+        return [omit_superseded_sysctls(record, states.get(record.change.host, ())) for record in records]
 
     playbook, omissions = write_playbook(run_reconciled(work, read_only=True, inventory=inventory, state=state))
     terminal.print_file(playbook)

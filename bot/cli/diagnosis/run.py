@@ -105,10 +105,16 @@ def run(
                     return report, approval_notes, notes
 
     report, approval_notes, notes = run_coroutine(work)
+    from bot.adapters.files.inventory import has_inventory  # noqa: PLC0415
     from bot.cli import terminal  # noqa: PLC0415 - not needed to start the visits
     from bot.cli.views.report import render_report  # noqa: PLC0415
     from bot.core.report.report import report_exit_status  # noqa: PLC0415
 
+    if any(host.failure for host in report.hosts) and not has_inventory(settings.inventory):
+        terminal.print_error(
+            "no inventory was found here, so netdiag used your own SSH login. "
+            "Run it in the directory of `netdiag init`, or pass --inventory"
+        )
     terminal.warn_unlogged(report.unlogged)
     if output is Format.JSON:
         terminal.print_document(report.document())

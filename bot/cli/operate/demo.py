@@ -26,10 +26,11 @@ from bot.cli import cli, terminal
 from bot.cli.logs import configure_logging
 from bot.cli.options import PlaybooksOption, StateOption, run_coroutine
 from bot.core.errors import ConfigError
-from bot.settings import load_settings
+from bot.settings import Settings, load_settings
 
 if TYPE_CHECKING:
     from netdiag_demo import Fleet
+    from netdiag_demo.slack import LocalSlack
 
 DEFAULT_PORT = 8787
 READY_FILE = "demo.ready"
@@ -54,6 +55,9 @@ def demo(
     full: Annotated[bool, typer.Option("--full", help="Add a VRRP pair to the hosts.")] = False,
     playbooks: PlaybooksOption = None,
     state: StateOption = None,
+    own_hosts: Annotated[
+        bool, typer.Option("--own-hosts", help="Use the hosts of your inventory instead, read-only. Needs no root.")
+    ] = False,
 ) -> None:
     """Try netdiag on this machine: a local Slack in the browser, demo hosts with real faults, and the bot.
 
@@ -61,20 +65,29 @@ def demo(
 
     The hosts are network namespaces, which need root. Without root, the demo uses read-only recordings.
 
-    Example: netdiag demo --port 0 --open
+    Examples:
+      netdiag demo --port 0 --open
+      netdiag demo --own-hosts
     """
-    base_settings = load_settings({"state": state, "playbooks": playbooks}, use_system_file=False)
+    if own_hosts and (full or hosts != _DEFAULT_NODE_COUNT):
+        raise typer.BadParameter("--hosts and --full apply only to the demo's hosts", param_hint="--own-hosts")
+    base_settings = load_settings({"state": state, "playbooks": playbooks}, use_system_file=own_hosts)
     log_override = {"log_level": "warning"} if base_settings.log_level == "info" else {}  # keeps the panel readable
     configure_logging(base_settings.model_copy(update=log_override))
     directory = base_settings.state if state else base_settings.state / "demo"
 
     async def work() -> None:
         with _exclusive_demo(directory):
+            if own_hosts:
+                await _serve_own_hosts(base_settings, directory, port, open_page=open_page)
+                return
             async with _run_slack_and_hosts(directory, port, hosts, full=full) as (overrides, demo_info, fleet):
                 settings = base_settings.model_copy(update=overrides)
                 (directory / "demo.json").write_text(json.dumps(demo_info, indent=2), encoding="utf-8")
                 _write_wrapper_script(directory / COMMAND_FILE, demo_info)
-                await _run_demo(settings, demo_info, directory, fleet, open_page=open_page)
+                await _run_demo(
+                    settings, demo_info, directory, fleet, message=_ready_message(demo_info), open_page=open_page
+                )
 
     run_coroutine(work)
 
@@ -96,6 +109,42 @@ def _exclusive_demo(directory: Path) -> Iterator[None]:
         finally:
             for name in ("demo.json", READY_FILE, COMMAND_FILE):
                 (directory / name).unlink(missing_ok=True)
+
+
+def _connect_to_simulator(slack: "LocalSlack", directory: Path) -> dict[str, Any]:
+    """The settings that keep the demo's bot away from a real bot's workspace, store and policy."""
+    return {
+        "state": directory / "store",
+        "store": None,
+        "config": None,
+        "slack_bot_token": SecretStr(slack.bot_token),
+        "slack_app_token": SecretStr(slack.app_token),
+        "slack_api_url": slack.api_url,
+        "slack_audit_channel": slack.channels["netdiag-audit"],
+    }
+
+
+async def _serve_own_hosts(settings: Settings, directory: Path, port: int, *, open_page: bool) -> None:
+    from bot.app.hosts import load_hosts  # noqa: PLC0415
+    from netdiag_demo import own_hosts  # noqa: PLC0415
+    from netdiag_demo.slack import PEOPLE, LocalSlack, default_channels  # noqa: PLC0415
+
+    host = next(iter(load_hosts(settings).hosts), "HOST")
+    channels = [replace(channel, purpose=own_hosts.NOTICE) for channel in default_channels(PEOPLE)]
+    async with await LocalSlack.start(port=port, channels=channels) as slack:
+        config = directory / "own-hosts"
+        first_sweep_at = datetime.now(UTC) + _FIRST_SWEEP_DELAY
+        own_hosts.write_config(config, settings.own_files / "known_hosts", slack.channels["netops"], first_sweep_at)
+        overrides = {**_connect_to_simulator(slack, directory), "config": config, "http_listen": None}
+        demo_info = {"url": slack.url, "pid": os.getpid(), "state": str(overrides["state"])}
+        (directory / "demo.json").write_text(json.dumps(demo_info, indent=2), encoding="utf-8")
+        message = Group(
+            Text(f"netdiag is ready. Open this page, and type /netdiag {host} in #netops:"),
+            terminal.command_line(slack.url, 2),
+            Text(f"{own_hosts.NOTICE} A sweep starts within three minutes. Ctrl-C stops everything."),
+        )
+        own_settings = settings.model_copy(update=overrides)
+        await _run_demo(own_settings, demo_info, directory, None, message=message, open_page=open_page)
 
 
 @asynccontextmanager
@@ -125,15 +174,7 @@ async def _run_slack_and_hosts(
         people.setdefault(login, {})["terminal"] = login
         channel_ids = {channel.name: channel.id for channel in demo_channels}
         first_sweep_at = (datetime.now(UTC) + _FIRST_SWEEP_DELAY).replace(second=0, microsecond=0)
-        overrides = {
-            "state": directory / "store",
-            "store": None,
-            "config": None,
-            "slack_bot_token": SecretStr(slack.bot_token),
-            "slack_app_token": SecretStr(slack.app_token),
-            "slack_api_url": slack.api_url,
-            "slack_audit_channel": channel_ids["netdiag-audit"],
-        }
+        overrides = _connect_to_simulator(slack, directory)
         demo_info = {
             "url": slack.url,
             "pid": os.getpid(),
@@ -185,7 +226,13 @@ def _choose_parts(*, full: bool) -> tuple[str, ...]:
 
 
 async def _run_demo(
-    settings: Any, demo_info: dict[str, Any], directory: Path, fleet: "Fleet | None", *, open_page: bool
+    settings: Any,
+    demo_info: dict[str, Any],
+    directory: Path,
+    fleet: "Fleet | None",
+    *,
+    message: RenderableType,
+    open_page: bool,
 ) -> None:
     from bot.app import open_app  # noqa: PLC0415
     from bot.app.serve import run_bot  # noqa: PLC0415
@@ -198,7 +245,7 @@ async def _run_demo(
 
     async def announce() -> None:
         await ready.wait()
-        terminal.stdout().print(_ready_message(demo_info), crop=False)
+        terminal.stdout().print(message, crop=False)
         (directory / READY_FILE).touch()
         if open_page:
             webbrowser.open(demo_info["url"])

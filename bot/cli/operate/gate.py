@@ -25,18 +25,25 @@ def script(
         str, typer.Option("--from", metavar="ADDRESSES", help="Accept the keys only from these addresses or networks.")
     ] = "",
     inventory: InventoryOption = None,
+    limits: Annotated[
+        Path | None,
+        typer.Option(metavar="FILE", readable=False, help="Rules to validate, and to install as /etc/netdiag/limits."),
+    ] = None,
 ) -> None:
     """Print the script that installs or upgrades the gate. Run it as root on each host.
 
     It creates the user, restricts the key, adds one sudoers rule, and installs the probes and actions of this release
-    and its plugins. A new host is read-only until you edit /etc/netdiag/limits, which the script never overwrites.
+    and its plugins. Without --limits, a new host is read-only, and any other keeps its rules. Rules that were edited
+    on a host are replaced only by `sh netdiag-gate.sh replace-limits`.
 
     Examples:
-      netdiag gate script > netdiag-gate.sh
+      netdiag gate script --limits inventory/gate-rules.txt > netdiag-gate.sh
       netdiag gate script --key bot.pub --from 10.0.0.5 > netdiag-gate.sh
     """
+    from bot.adapters.files.gate_rules import read_rules  # noqa: PLC0415
     from bot.adapters.ssh.installer import write_installer  # noqa: PLC0415 - the help needs none of it
 
+    rules = read_rules(limits) if limits else ""
     keys: list[str] = []
     try:
         for file in key or ():
@@ -47,7 +54,7 @@ def script(
         keys = _find_keys(command_settings(inventory=inventory))
     if not keys:
         raise RequestError("no public key was found: pass --key FILE, or create one with `netdiag init --gate`")
-    terminal.print_file(write_installer(keys, user, source))
+    terminal.print_file(write_installer(keys, user, source, rules))
 
 
 def _find_keys(settings: Settings) -> list[str]:

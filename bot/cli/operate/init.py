@@ -80,20 +80,24 @@ def init(
         Literal["ed25519", "ecdsa"] | None,
         typer.Option(help="Type of the gate's SSH key. Hosts in FIPS mode need ecdsa. Default: ed25519"),
     ] = None,
+    allow: Annotated[
+        Literal["read", "fix"] | None,
+        typer.Option(help="Gate rules: only read, or also test connections and apply common fixes. Default: read"),
+    ] = None,
 ) -> None:
-    """Set up netdiag: answer up to five questions and confirm the host keys.
+    """Set up netdiag: answer up to six questions and confirm the host keys.
 
     It writes hosts.yaml, known_hosts, policy.yaml and sweeps.yaml to ./inventory, or to the directories given by
     --inventory and --config. An Ansible inventory is used in place, and existing files are kept. Run it again to
     continue, or to add hosts. It runs `netdiag doctor` on the hosts that are ready, and prints the next step.
-    For gate mode, it creates the SSH key ~/.ssh/id_netdiag.
+    For gate mode, it creates the SSH key ~/.ssh/id_netdiag and the rules file gate-rules.txt.
 
     Exit status: 0 ready, 1 doctor found a problem, 2 usage or configuration error, 3 a host is not accessible yet.
 
     Examples:
       netdiag init
       netdiag init web-6 web-7
-      netdiag init 'web-[01:20]' --gate --people 'alice U024BE7LH, bob U061F7AUR' --channel C024BE7LH --yes
+      netdiag init 'web-[01:20]' --gate --allow fix --people 'alice U024BE7LH, bob U061F7AUR' --channel C024BE7LH --yes
       netdiag init --inventory production --fingerprints seen-on-consoles.txt
     """
     from bot.adapters.files.policy import FILE as POLICY  # noqa: PLC0415 - the help needs none of it
@@ -119,6 +123,9 @@ def init(
         changes += init_plan.plan_sweeps(setup, owner, _ask_channel(dialogue, channel))
     elif channel:
         terminal.print_note(f"{SWEEPS} already exists and was not changed: set `channel: {channel}` there")
+    is_new_setup = bool(new_hosts or initial_users)
+    if allow or gate or (is_new_setup and any(host.uses_gate for host in planned_inventory.hosts.values())):
+        changes += _ask_gate_rules(dialogue, setup, planned_inventory, allow)
     changes += init_plan.plan_settings(setup, config)
     if new_key_file := init_plan.ensure_gate_key(planned_inventory, requested=gate, key_type=key_type):
         terminal.print_line(f"created {new_key_file}, an SSH key for the gate only")
@@ -260,6 +267,30 @@ def _ask_channel(dialogue: Dialogue, option_value: str | None) -> str:
     )
 
 
+def _ask_gate_rules(
+    dialogue: Dialogue, setup: "Setup", inventory: Inventory, option_value: str | None
+) -> "Sequence[FileChange]":
+    from bot.app.init_plan import plan_gate_rules  # noqa: PLC0415
+
+    if setup.rules_file.exists():
+        terminal.print_note(f"{setup.rules_file} was not changed: edit it to allow more, or to test new hosts")
+        return ()
+
+    def parse_answer(text: str) -> bool:
+        if text.lower() not in ("", "read", "fix"):
+            raise RequestError('answer "read" or "fix"')
+        return text.lower() == "fix"
+
+    if not terminal.is_interactive():  # scripts for earlier releases do not answer this
+        option_value = option_value or "read"
+    hints = [
+        "fix: also test connections within the fleet, and apply the common fixes once they are approved",
+        "Enter: only read",
+    ]
+    allows_fixes = dialogue.answer(option_value, "What may netdiag do on the hosts?", hints, "--allow", parse_answer)
+    return run_coroutine(lambda: plan_gate_rules(setup, inventory, allows_fixes=allows_fixes))
+
+
 def _print_files(changes: "Sequence[FileChange]") -> None:
     terminal.print_line("")
     if not changes:
@@ -329,11 +360,14 @@ def _format_setup_steps(setup: "Setup", planned_inventory: Inventory, names: set
 
     plans = [plan for plan in plan_logins(setup.settings, planned_inventory) if plan.host.name in names]
     text = format_host_setup(
-        plans, ansible=setup.is_ansible, is_whole_inventory=len(plans) == len(planned_inventory.hosts)
+        plans,
+        ansible=setup.is_ansible,
+        is_whole_inventory=len(plans) == len(planned_inventory.hosts),
+        rules_file=setup.rules_file if setup.rules_file.exists() else None,
     )
     if not text:
         return ()
-    lines = []
+    lines = [f"Review the rules in {setup.rules_file}, then install the gate:"] if "--limits" in text else []
     if not any(map(find_public_key, plans)):
         purpose = f" for {KEY_PLACEHOLDER}" if KEY_PLACEHOLDER in text else ""
         lines.append(f"There is no public SSH key here{purpose}. Create a key pair first:")

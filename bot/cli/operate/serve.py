@@ -6,6 +6,7 @@ import signal
 
 import typer
 
+from bot import __version__
 from bot.cli import cli, terminal
 from bot.cli.options import (
     EXIT_NOT_DONE,
@@ -29,6 +30,8 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
 
     Example: netdiag serve --inventory /etc/netdiag
     """
+    import structlog  # noqa: PLC0415
+
     from bot.adapters.slack.tokens import find_token_problems  # noqa: PLC0415 - Slack's libraries load only when needed
     from bot.app import open_app  # noqa: PLC0415
     from bot.app.serve import run_bot  # noqa: PLC0415
@@ -46,6 +49,13 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
         raise ConfigError("Slack: " + "; ".join(map(str, problems)))
 
     ready = asyncio.Event()
+
+    log = structlog.get_logger()
+    log.info("bot.starting", version=__version__)
+
+    async def announce(host_count: int) -> None:
+        await ready.wait()
+        log.info("bot.ready", hosts=host_count, hint="connected to Slack; try /netdiag help")
 
     async def work() -> None:
         stop = asyncio.Event()
@@ -69,7 +79,9 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
             )  # before the store opens, since a large upgrade can be slow
             async with open_app(settings, is_service=True) as app:
                 app.file_watcher.start()
+                announcer = tasks.create_task(announce(len(app.inventory.hosts)))
                 await run_bot(app, stop=stop, ready=ready, reload=reload)
+                announcer.cancel()
             watchdog_task.cancel()
 
     try:

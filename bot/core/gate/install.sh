@@ -161,7 +161,7 @@ install_gate() {
   choose_directory
   install_files
   make_directory "${LIMITS%/*}"
-  [ -e "$LIMITS" ] || [ -L "$LIMITS" ] || install_file "$LIMITS" 644 "$FIRST_LIMITS"
+  install_limits
   install_file $sudoers 440 "$LOGIN ALL=(root) NOPASSWD: $DIR/gate \"\""
   install_keys
   [ -n "$account" ] || add_user
@@ -246,9 +246,16 @@ esac
 [ -n "$account" ] || [ ! -e "$home" ] || fail "$home already exists: remove it, or choose another --user"
 
 case ${1:-install} in
-  install) install_gate ;;
+  install)
+    protect_edited_limits
+    install_gate
+    ;;
+  replace-limits)
+    [ -n "$NEW_LIMITS" ] || fail 'this installer has no rules: generate it with netdiag gate script --limits FILE'
+    install_gate
+    ;;
   prune) remove_from_places /previous ;;
   uninstall) uninstall_gate ;;
-  *) fail 'usage: sh FILE [install | prune | uninstall]' ;;
+  *) fail 'usage: sh FILE [install | replace-limits | prune | uninstall]' ;;
 esac
 if [ -n "$changed" ]; then echo 'netdiag gate: changed'; else echo 'netdiag gate: up to date'; fi

@@ -19,6 +19,9 @@ if [ -d /run/systemd/system ]; then
   units=$(cat $files </dev/null | awk -F/ '
     /^[^\/]*\/system\.slice\/([^\/]*\.slice\/)*[^\/]*\.service$/ && $NF !~ /^systemd-/ && !seen[$NF]++ { print $NF }')
   for unit in $units; do
+    printf 'service %s\n' "$unit"
     [ "$(systemctl show -p CanReload -- "$unit")" != CanReload=no ] || printf 'no-reload %s\n' "$unit"
   done
+else
+  list_pid_files | awk 'NF == 2 && $2 ~ /^[0-9]+$/ { print "service", $1 }'
 fi 2>/dev/null

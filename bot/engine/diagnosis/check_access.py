@@ -10,6 +10,7 @@ from pydantic import Field
 
 from bot.core.change.host_preflight import LogoutBehavior, compose_preflight_program, parse_preflight
 from bot.core.change.host_tools import PROGRAM_TOOLS
+from bot.core.change.pid_files import LIST_PID_FILES
 from bot.core.frozen_model import FrozenModel
 from bot.core.gate.requests import format_script_request
 from bot.core.hosts.host import FailureCause, Host, HostFailure, Transport
@@ -33,8 +34,8 @@ _ACCESS_SCRIPT = f"""\
 date +%s.%N
 for tool in {" ".join(REQUIRED_TOOLS + OPTIONAL_TOOLS)}; do command -v "$tool" >/dev/null 2>&1 && echo "$tool"; done
 :"""
-_SERVICES_SCRIPT = UNPRIVILEGED + read_script(__name__, "check_access.find_services.sh")
-"""Prints the systemd version, and the services with a TCP listener that do not support reload."""
+_SERVICES_SCRIPT = UNPRIVILEGED + LIST_PID_FILES + read_script(__name__, "check_access.find_services.sh")
+"""Prints the systemd version, the services with a TCP listener or else a pid file, and those that cannot reload."""
 SCRIPTS = {"access": _ACCESS_SCRIPT, "services": _SERVICES_SCRIPT}
 """The scripts that a gate host has installed for these checks."""
 _SYSTEMD_VERSION = re.compile(r"^systemd ([0-9]{1,4})", re.MULTILINE)
@@ -55,6 +56,8 @@ class GateAccess(FrozenModel):
     """Its probe files and the IDs of its commands."""
     privacy: tuple[str, ...] = ()
     """The lines of its limits file about logs and configuration, such as "deny logs"."""
+    services: tuple[str, ...] = ()
+    """The services that a fix may have to restart."""
 
 
 class HostAccess(FrozenModel):
@@ -184,7 +187,7 @@ async def _add_preflight_results(shell: Shell, host: Host, access: HostAccess) -
 
 async def _check_gate(shell: Shell, host: Host, text: str) -> GateAccess:
     def find_values(word: str) -> list[str]:
-        return [sanitize_text(rest, 300) for rest in re.findall(rf"^{word} (.+)", text, re.MULTILINE)]
+        return [sanitize_text(rest, 3_000) for rest in re.findall(rf"^{word} (.+)", text, re.MULTILINE)]
 
     host_without_gate = host.model_copy(update={"gate": False})
     result = await shell.run(
@@ -196,6 +199,7 @@ async def _check_gate(shell: Shell, host: Host, text: str) -> GateAccess:
         grants_shell=isinstance(result, ProgramOutput),
         installed=frozenset(find_values("has")),
         privacy=tuple(sorted(find_values("privacy"))),
+        services=tuple(sorted(set(find_values("service")))),
     )
 
 

@@ -72,7 +72,7 @@ async def claim_due_run(context: SweepContext, sweep: Sweep, due: datetime) -> S
 
 
 async def claim_manual_run(context: SweepContext, sweep: Sweep, starter: str = "") -> SweepRun:
-    """Claim a run for the actor with the key `starter`. Raises RequestError if one is in progress, and StoreUnavailable."""
+    """Claim a run for `starter`, an actor key. Raises RequestError if one is in progress, and StoreUnavailable."""
     now = context.clock.now()
     active_run = find_active_run(await context.history.list_runs(sweep.name, phases=(RunPhase.RUNNING,)), now)
     if active_run is None:

@@ -40,6 +40,7 @@ from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import FleetHistory, StorePort, VisitResults
 from bot.engine.sweep import evidence as sweep_evidence
+from bot.engine.sweep.fix_overlap import omit_fixed_symptoms
 from bot.engine.sweep.message_cap import MessageCap
 from bot.engine.trends.load_history import host_roles, load_applied_settings, load_series, load_settings_and_baselines
 
@@ -76,6 +77,7 @@ class RunEvaluator:
         """Evaluate and store a run. Returns the run, or None if another process took it over, and its report."""
         compared_at = self.clock.now()
         hosts, moved_measures = await self._add_trend_findings(sweep, plan, hosts, compared_at)
+        hosts = await omit_fixed_symptoms(self.change_service, plan, hosts)
         async with self.fault_history.locked():  # taken this late because loading a fleet's history is slow
             at = self.clock.now()
             silences = await self.fault_history.history.silences(now=at)

@@ -44,9 +44,10 @@ def describe_owner(
     pod: str = "",
     container_id: str = "",
     engine: str = "",
+    unknown_name: str = "a process",
 ) -> Owner:
     """A container can be restarted only through its `engine`, or in a pod by its `container_id`."""
-    name = process_label = process or "a process"
+    name = process_label = process or unknown_name
     kind: OwnerKind = "unit" if unit else "process"
     restart: RestartMethod = "unit" if restart_unit else ""
     if engine:

@@ -83,7 +83,7 @@ class Listener(InWorkload):
     @computed_field
     @property
     def owner(self) -> Owner:
-        """The workload that it belongs to."""
+        """The workload that it belongs to. The process of an idle listener is not looked up, so its port names it."""
         return describe_owner(
             self.process,
             self.netns_label,
@@ -93,6 +93,7 @@ class Listener(InWorkload):
             pod=self.pod,
             container_id=self.container_id,
             engine=self.engine,
+            unknown_name="a process" if self.inode or self.recv_q else f"the server on :{self.port}",
         )
 
     @computed_field

@@ -1,7 +1,7 @@
 """Defines the playbook directories. The settings import this module, so it must stay free of heavy imports."""
 
 import os
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 PACKAGED_PLAYBOOKS = Path(__file__).parents[3] / "_playbooks"
@@ -16,6 +16,8 @@ class PlaybookDirectories:
     packaged: Path | None = None
     """The built-in playbooks. Other playbooks may refer to their findings even if they are not a layer."""
     fetched: Path | None = None
+    optional: Path | None = field(default=None, compare=False)
+    """The default directory, if it did not exist when the settings were read."""
 
     @staticmethod
     def of(location: "Path | PlaybookDirectories") -> "PlaybookDirectories":
@@ -29,6 +31,12 @@ class PlaybookDirectories:
     @property
     def user_layers(self) -> tuple[Path, ...]:
         return tuple(layer for layer in self.layers if layer != self.packaged) or self.layers
+
+    def refresh(self) -> "PlaybookDirectories":
+        """The layers as they are now, for a process that outlives its settings."""
+        if self.optional is None or not os.path.isdir(self.optional):
+            return self
+        return replace(self, layers=(*self.layers, self.optional), optional=None)
 
     def with_layer(self, directory: Path) -> "PlaybookDirectories":
         if any(is_same_directory(directory, layer) for layer in self.layers):
