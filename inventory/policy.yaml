@@ -25,13 +25,17 @@ rules:                        # the first rule that matches host, risk and actio
 # The highest risk at which users may approve their own changes: never, low, medium or high. A self-approval counts
 # as one approval, and is marked on the card and in the audit log. Intended for one-person teams.
 self_approval: never
+# To allow it only for some hosts, actions or risks, add `self_approval: true` to their rule.
+
+# owner_approval: true  # every approver may approve what a schedule or an alert has proposed
+# tuning_sysctls: true  # the rules also cover the keys of tuning guides, such as tcp_retries2
 
 # Which users may request changes: anyone, or people (only those listed in `people`).
 # With `anyone`, a user with a second, unlisted account could approve their own change.
 requesters: anyone
 
 # Sysctls that may be changed although netdiag has no safe range for them. These changes are always high risk.
-# other_sysctls: [net.ipv4.tcp_congestion_control, "net.ipv4.tcp_retries*", fs.file-max]
+# other_sysctls: [net.ipv4.tcp_autocorking, "net.ipv4.tcp_early_*"]
 
 halt: {people: 2}             # approvers needed to clear the kill switch; any one can set it
 

@@ -3,7 +3,7 @@
 
 defaults:                     # for every sweep that does not set the field itself
   zone: Europe/Berlin         # time zone of `cron` and `quiet_hours`
-  owner: alice                # a user in policy.yaml. Counts as the requester of proposed fixes
+  owner: alice                # a user in policy.yaml, who is responsible for this sweep
   # channel: C024BE7LH        # a channel ID, not a name. Without it, results are stored but not posted
   jitter: 30s                 # maximum start delay, so that sweeps do not all start at once
   quiet: line                 # when nothing has changed, post: digest (everything), line (one line) or silent (nothing)

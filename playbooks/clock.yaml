@@ -175,3 +175,11 @@ findings:
       - "`clock-skewed` reports small offsets, using the time daemon's much more precise measurement."
     sources:
       - date(1) on the host, compared with netdiag's clock before and after the check
+
+measures:
+  - id: clock-offset
+    title: Offset from the time source
+    on_request: true
+    unit: ms
+    value: '1000.0 * (clock.offset < 0.0 ? -clock.offset : clock.offset)'
+    limit: 1000.0 * double(params.most)

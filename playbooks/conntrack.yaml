@@ -257,3 +257,12 @@ measures:
     limit: int(sysctl(host, "net.netfilter.nf_conntrack_max"))
     at_limit: >-
       At the limit, the kernel drops the first packet of each new connection. Established connections keep working.
+  - id: conntrack-entries-now  # an empty table is not worth storing, but is an answer
+    title: Conntrack entries
+    on_request: true
+    each: kernel_tables.conntrack
+    as: [id, t]
+    where: id == host_netns()
+    scope: {namespace: '"host"'}
+    value: t.entries
+    limit: int(sysctl(id, "net.netfilter.nf_conntrack_max"))

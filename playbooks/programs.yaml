@@ -53,6 +53,7 @@ findings:
       - text: Read its log
         command: tail {name}
         run: journalctl -u {name} -n 50
+    explains: [service-down]
     notes:
       - "A program that runs only inside a container is reported as missing."
       - If the program is no longer needed, remove it from `expect.programs`.

@@ -231,6 +231,16 @@ findings:
       - tcp_select_window() in linux net/ipv4/tcp_output.c
 
 measures:
+  - id: retransmitted-now
+    title: Retransmitted segments
+    on_request: true
+    unit: "%"
+    each: tcp_ext.namespaces
+    as: [id, counters]
+    where: id in netns.namespaces
+    scope: {namespace: "netns.namespaces[id].label", sent: 'string(delta(id, "OutSegs")) + " sent"'}
+    value: 100.0 * double(delta(id, "RetransSegs")) / double(max(1, delta(id, "OutSegs")))
+    limit: params.percent
   - id: retransmitted-share
     title: Retransmitted segments
     unit: "%"

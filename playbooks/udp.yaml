@@ -121,3 +121,16 @@ findings:
       - "Datagrams sent to a closed port are not receive errors. The kernel counts them as NoPorts."
     sources:
       - RcvbufErrors and MemErrors in /proc/net/snmp and snmp6
+
+measures:
+  - id: udp-errors-now
+    title: UDP receive buffer drops
+    on_request: true
+    unit: 1/s
+    each: tcp_ext.namespaces
+    as: [id, counters]
+    where: id in netns.namespaces
+    scope: {namespace: "netns.namespaces[id].label"}
+    value: >-
+      rate(id, "UdpRcvbufErrors") + ("Udp6RcvbufErrors" in counters.value ? rate(id, "Udp6RcvbufErrors") : 0.0)
+    limit: params.many

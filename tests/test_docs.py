@@ -69,6 +69,8 @@ def alternatives(command: str) -> Iterator[str]:
 def parse(command: str) -> None:
     """Parse it with the real CLI, without running it."""
     arguments = shlex.split(command)[1:]
+    if arguments and arguments[0] in COMMANDS.commands:  # this adds a default subcommand
+        arguments[1:] = COMMANDS.resolve_command(typer.Context(COMMANDS), arguments)[2]
     current_command: Any = COMMANDS
     while isinstance(current_command, TyperGroup):
         if not arguments or arguments[0].startswith("-"):
@@ -99,7 +101,7 @@ def test_every_documented_command_line_parses() -> None:
 
 @pytest.mark.parametrize(
     "command",
-    ["netdiag audit rewrite", "netdiag deny c0ffee --because x", "netdiag run --format text", "netdiag changes 1"],
+    ["netdiag gate rewrite", "netdiag deny c0ffee --because x", "netdiag run --format text", "netdiag changes 1"],
 )
 def test_invalid_command_line_fails_the_check(command: str) -> None:
     with pytest.raises((USAGE_ERROR, AssertionError)):

@@ -324,6 +324,7 @@ COMMANDS: Sequence[tuple[str, Sequence[str], str]] = (
     ("halt --reason [/]", ["[/]"], "json"),
     ("resume", (), "json"),
     ("audit list --last 500", REASONS, "json"),
+    ("audit changes", REASONS[:1], "json"),
     ("audit show c0000003", NAMES[3:4], "json"),
     ("audit verify", (), "json"),
     ("doctor none", (), "json"),
@@ -340,6 +341,7 @@ EXEMPT_COMMANDS = frozenset({
     "approve", "propose", "revert", "changes settle", "silence end", "expected remove",  # print as `deny` and `add` do
     "changes persist", "changes reapply", "changes dismiss",  # print the plan or title of `changes show`
     "diagnose", "hosts", "rollback",  # the same functions as `run`, `inventory list` and `revert`
+    "set", "restart", "prune", "drain", "timeouts",  # the same function as `propose`
     "runbooks",  # needs a host with declarations; it prints `Text` from `sanitize_text`
     "path",  # needs hosts that answer
     "tail",  # needs a live host; tests/engine/show/test_private_reads_live.py has control characters in a log

@@ -110,7 +110,7 @@ VALUE_TEXTS: Mapping[str, dict[str, ValueText]] = {
         for name in ("fq", "fq_codel", "fq_pie", "cake", "sfq", "codel", "pfifo_fast")
     },
     "net.ipv4.tcp_congestion_control": {
-        name: ValueText(f"New sockets use {name}.", "their throughput, and their share of a congested link, can change")
+        name: ValueText(f"New sockets use {name}.", f"{name} can change throughput, and the share of a congested link")
         for name in ("bbr", "cubic", "reno", "htcp", "dctcp", "westwood", "hybla", "vegas")
     },
     "net.ipv4.tcp_fastopen": _build_toggle_texts(

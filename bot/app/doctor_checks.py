@@ -319,7 +319,7 @@ async def _check_http(installation: Installation) -> AsyncIterator[DoctorFinding
 
     settings = installation.settings
     if settings.http_listen is None:
-        advice = "set http_listen, for example to 127.0.0.1:9180; see `netdiag manual monitoring`"
+        advice = "set http.listen, for example to 127.0.0.1:9180; see `netdiag manual monitoring`"
         state: DoctorState = "fault" if settings.alerts_token is not None else "skipped"
         alerts_note = "; alerts.yaml has no effect" if FileAlerts(settings.own_files).exists else ""
         yield DoctorFinding(

@@ -34,6 +34,12 @@ SLACK_ALIASES = {
     "unsilence": ("silence", "end"),
 }
 """The words of the Slack commands, and the commands that they stand for."""
+_DEFAULT_SUBCOMMANDS = {"audit": "changes"}
+EVERYDAY_COMMANDS = (
+    "diagnose", "path", "show", "set", "restart", "prune", "drain", "timeouts",
+    "approve", "rollback", "changes", "audit",
+)  # fmt: skip
+"""The help lists these first."""
 
 
 class _RootGroup(TyperGroup):
@@ -44,6 +50,10 @@ class _RootGroup(TyperGroup):
 
     def __init__(self, **attributes: Any) -> None:
         super().__init__(**attributes)
+        everyday: dict[str, Any] = {name: self.commands[name] for name in EVERYDAY_COMMANDS if name in self.commands}
+        for command in everyday.values():
+            command.rich_help_panel = "Everyday"
+        self.commands = {**everyday, **self.commands}
         for command in _list_commands(self):
             command.help = re.sub(r"(?<=\S)\n(?=\S)", " ", command.help or "")
             if any("--inventory" in option.opts for option in command.params):
@@ -59,6 +69,10 @@ class _RootGroup(TyperGroup):
     def resolve_command(self, context: Any, words: list[str]) -> Any:
         """Suggest `diagnose` for a word that is not a command or a misspelling of one: it is probably a host."""
         words = [*SLACK_ALIASES.get(words[0], words[:1]), *words[1:]]
+        group = self.commands.get(words[0])
+        if words[0] in _DEFAULT_SUBCOMMANDS and isinstance(group, TyperGroup) and not context.resilient_parsing:
+            has_subcommand = any(word in (*group.commands, *HELP_OPTIONS) for word in words[1:2])
+            words = words if has_subcommand else [words[0], _DEFAULT_SUBCOMMANDS[words[0]], *words[1:]]
         if words[0] not in self.commands and not context.resilient_parsing and not words[0].startswith("-"):
             close_matches = get_close_matches(words[0], self.commands, n=1, cutoff=0.75)
             suggestion = shlex.join([*close_matches, *words[1:]])

@@ -15,9 +15,4 @@ __all__ = [name for _, name in _command_modules]
 for directory, name in _command_modules:
     import_module(f"bot.cli.{directory}.{name}")
 
-cli.cli.registered_commands.sort(  # `run` comes first, because it is the command that new users need
-    key=lambda command: (
-        cli.COMMAND_PACKAGES.index(str(command.rich_help_panel).lower()),
-        getattr(command.callback, "__name__", "") != "run",
-    )
-)
+cli.cli.registered_commands.sort(key=lambda command: cli.COMMAND_PACKAGES.index(str(command.rich_help_panel).lower()))

@@ -16,6 +16,7 @@ from bot.core.change.change_request import DirectChangeRequest
 from bot.core.change.guide import Target
 from bot.core.change.kill_switch import HaltStatus, KillSwitchDecision
 from bot.core.change.policy import find_person
+from bot.core.diagnosis.measurements import add_measurements
 from bot.core.errors import ConfigError, RequestError
 from bot.core.faults.silence import Silence, omit_silenced_subjects
 from bot.core.hosts.address import index_addresses
@@ -37,7 +38,7 @@ from bot.core.report.counts import (
 from bot.core.report.pods import PodsReport
 from bot.core.report.pods_text import summarize_pods
 from bot.core.report.quoted_lines import add_quoted_lines
-from bot.core.report.report import HostReport, Report
+from bot.core.report.report import Finding, HostReport, Report, Status
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.report.watch import MAX_WATCHED_HOSTS
 from bot.core.show.private import PrivateAnswer, PrivateRequest
@@ -88,6 +89,8 @@ from bot.probes.listen_queues import EVERY_LISTENER
 
 T = TypeVar("T")
 
+MAX_MEASURED_HOSTS = 5
+"""An answer about more hosts has no room for the figures of each."""
 AUTOMATIC_ACTORS = frozenset({"alert"})
 """Kinds of actor that are not people. They get no new proposal for a finding that is silenced."""
 
@@ -153,13 +156,14 @@ class OperationsService:
             if report.findings:
                 visits[host.name] = await compute(is_large, pack_snapshot, visit, planning_probes)
             await watch.on_visit(host, visit)
+            if request.playbooks and report.status is Status.OK and len(plan.hosts) <= MAX_MEASURED_HOSTS:
+                return await compute(is_large, add_measurements, report, plan.playbooks, visit, request.params)
             return report
 
         async def propose(host: Host, report: HostReport) -> HostReport:
             if host.name not in visits:
                 return report
-            is_automatic = request.actor.kind in AUTOMATIC_ACTORS
-            findings = omit_silenced_subjects(report.findings, host, silences, now) if is_automatic else report.findings
+            findings = _select_findings_to_fix(report, host, request.actor, silences, now)
             async with semaphore:
                 proposals = await propose_offers(
                     self.change_service,
@@ -479,6 +483,15 @@ class OperationsService:
 
     async def halt_status(self) -> HaltStatus:
         return await halt.read_halt_status(self.store, self.change_service.policy, self.clock)
+
+
+def _select_findings_to_fix(
+    report: HostReport, host: Host, actor: Actor, silences: Sequence[Silence], now: datetime
+) -> Sequence[Finding]:
+    """Return the findings that may get a proposal. A silence applies to automatic runs, not to a person's request."""
+    if actor.kind in AUTOMATIC_ACTORS:
+        return omit_silenced_subjects(report.findings, host, silences, now)
+    return report.findings
 
 
 def _wrap_verdict(report: Report) -> RunProgress:

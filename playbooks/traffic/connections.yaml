@@ -79,7 +79,7 @@ findings:
       - text: >-
           If this destination is down on purpose, list `{f.endpoint}` under `failing` in the `expect` section of the
           inventory
-    explains: [syn-retransmits, peer-silent, retransmission-spike, listen-drops, packets-filtered]
+    explains: [syn-retransmits, peer-silent, retransmission-spike, listen-drops, packets-filtered, service-down]
     notes:
       - >-
         One or two failing connections, such as health checks to a dead backend, are reported at info severity unless

@@ -10,6 +10,7 @@ from pkgutil import iter_modules
 from typing import Any
 
 import pytest
+import typer
 from typer.main import get_command
 
 from bot.cli import COMMAND_PACKAGES, cli, commands
@@ -32,9 +33,11 @@ def test_every_help_example_parses(name: str, command: Any) -> None:
     examples = re.findall(r"^(?: {2}|Example: )netdiag (.+)$", command.help, re.MULTILINE)
     assert examples
     for example in examples:
-        args = shlex.split(example.partition(" > ")[0])[len(name.split()) :]
-        assert example.startswith(name)
-        command.make_context(name, args)
+        words = shlex.split(example.partition(" > ")[0])
+        group, _, args = ROOT_COMMAND.resolve_command(typer.Context(ROOT_COMMAND), words)
+        depth = name.count(" ")
+        assert [group, *args[:depth]] == name.split()
+        command.make_context(name, args[depth:])
 
 
 def test_help_text_has_no_hard_line_breaks() -> None:

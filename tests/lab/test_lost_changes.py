@@ -76,3 +76,36 @@ async def test_after_a_reboot_a_fix_is_requested_again_with_its_restart(tmp_path
         assert (again.state, [step.action for step in again.change.later]) == (ChangeState.PENDING, ["service.restart"])
         assert (await approve(netdiag, again.change.id)).state is ChangeState.DONE
         assert await app.operations.read_persistence() == {again.change.id: "temporary"}
+
+
+@pytest.mark.parametrize("gate", [False, True], ids=["root", "gate"])
+async def test_several_sysctls_are_set_made_permanent_and_rolled_back_together(tmp_path, gate):
+    values = {"net.core.somaxconn": "8192", "net.ipv4.tcp_retries2": "8", "net.ipv4.tcp_rmem": "4096 262144 33554432"}
+    async with (
+        Fleet.up(tmp_path / "fleet", hosts=1, people=PEOPLE, gate=gate) as fleet,
+        open_session(fleet, tmp_path / "state") as netdiag,
+    ):
+        operations, alice = netdiag.app.operations, AccountStatus(ALICE)
+
+        async def read_state():
+            script = f"sysctl -n {' '.join(values)}; ls /etc/sysctl.d | grep -c netdiag || :"
+            return (await fleet.sh(HOST, script)).expandtabs(1).splitlines()
+
+        async def apply():
+            request = DirectChangeRequest(HOST, "sysctl.set", values, "INC-1")
+            return await approve(netdiag, (await operations.request_change(request, alice, lambda _: None)).change.id)
+
+        before = await read_state()
+        last_file = "/proc/sys/net/ipv4/tcp_rmem"
+        await fleet.sh(HOST, f"mount --bind -o ro {last_file} {last_file}")
+        assert (await apply()).state is not ChangeState.DONE
+        assert await read_state() == before
+        await fleet.sh(HOST, f"umount {last_file}")
+
+        change = (await apply()).change.id
+        assert await read_state() == [*values.values(), "0"]
+        (permanent,) = await operations.make_permanent(change, alice, "r2")
+        await approve(netdiag, permanent.change.id)
+        assert await read_state() == [*values.values(), "3"]
+        await approve(netdiag, (await operations.revert(change, alice)).change.id)
+        assert await read_state() == before

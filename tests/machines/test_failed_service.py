@@ -43,3 +43,33 @@ def test_no_start_is_proposed_for_a_stopped_service_that_systemd_lists_as_failed
     report = netdiag.json("path", "web", f"{machine.address}:8124")
     assert report["summary"].endswith("billing.service was stopped and is disabled"), report
     assert netdiag.pending() == []
+
+
+def test_sweeps_report_only_the_services_that_should_be_running(machine: Machine, controller: Machine) -> None:
+    netdiag = Netdiag(controller)
+    netdiag.add(machine, gate=True)
+
+    def sweep():
+        netdiag.cli("sweep", "fleet", "--once")
+
+    def list_down():
+        findings = [finding for finding in netdiag.diagnose(machine)["findings"] if finding["id"] == "service-down"]
+        return {finding["scope"]["program"]: finding["severity"] for finding in findings}
+
+    names = ("stopped", "killed", "retired", "deployed", "moved")
+    for port, name in enumerate(names, 8200):
+        unit = f"[Service]\nExecStart=/usr/bin/python3 -m http.server {port}\n[Install]\nWantedBy=multi-user.target\n"
+        machine.write(f"/etc/systemd/system/{name}.service", unit)
+    machine.sh(f"systemctl enable --now {' '.join(names)}; systemd-run -u temporary python3 -m http.server 8205")
+    machine.wait_until("[ $(ss -Hltn | grep -c :820) = 6 ]")
+    sweep()
+    sweep()
+    machine.sh("systemctl stop stopped deployed temporary; systemctl kill -s KILL killed")
+    machine.sh("sed -i s/8204/8304/ /etc/systemd/system/moved.service; systemctl disable --now retired")
+    machine.sh("systemctl restart moved")
+    assert list_down() == dict.fromkeys(("stopped", "killed", "deployed"), "info")
+    machine.sh("systemctl start deployed")
+    sweep()
+    assert list_down() == dict.fromkeys(("stopped", "killed"), "critical")
+    machine.sh("systemctl start stopped; systemctl disable killed")
+    assert list_down() == {}

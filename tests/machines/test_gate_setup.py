@@ -1,6 +1,5 @@
 """The manual's instructions for gate mode: the first setup, the Ansible task, and upgrades in either order."""
 
-import json
 import re
 import shlex
 import sys
@@ -55,7 +54,7 @@ def test_a_new_user_sets_up_two_hosts_and_applies_the_tutorials_fix(
         host.sh(CREATE_ADMIN, stdin=controller.sh("cat /home/alice/.ssh/id_ed25519.pub"))
         controller.sh(f'echo "$(grep -v " {host.name}$" /etc/hosts)\n{host.address} {host.name}" >/etc/hosts')
     controller.sh("rm -rf ~alice/netdiag")
-    assert "netdiag gate script > netdiag-gate.sh" in run_in_terminal("netdiag init", "web-1, web-2\n\n\n\nyes\n")
+    assert "netdiag gate script --limits" in run_in_terminal("netdiag init", "web-1, web-2\n\n\n\n\nyes\n")
     (install,) = list_blocks("setup.md", "sh", "gate script")
     for host in hosts:
         ssh = "ssh -o UserKnownHostsFile=inventory/known_hosts "
@@ -83,11 +82,10 @@ def test_the_ansible_task_reports_a_change_only_once(controller: Machine, machin
         "rm -rf /run/play; mkdir /run/play; cd /run/play; ssh-keygen -q -t ed25519 -N '' -f key; cat key.pub"
     )
     machine.sh(CREATE_ADMIN, stdin=key)
-    (task,) = list_blocks("gate.md", "yaml", "ansible.builtin.script")
+    (playbook,) = list_blocks("gate.md", "yaml", "ansible.builtin.script")
     files = {
         "netdiag-gate.sh": netdiag.write_installer(),
-        "tasks.yaml": task,
-        "play.yaml": json.dumps([{"hosts": "all", "gather_facts": False, "tasks": [{"import_tasks": "tasks.yaml"}]}]),
+        "play.yaml": playbook,
         "known_hosts": f"{machine.address} {machine.sh('cat /etc/ssh/ssh_host_ed25519_key.pub')}\n",
     }
     for name, text in files.items():

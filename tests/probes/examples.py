@@ -17,6 +17,7 @@ from bot.core.visit.probe import Facts, Reading, Unknown
 from bot.core.visit.program import compose_program
 from bot.core.visit.recording import load_recording, replay_recording
 from bot.probes import catalog
+from bot.probes.failing_flows.facts import StoppedService
 from bot.probes.flow_route import Defect, FlowContainer
 from bot.probes.ipvs.facts import WithdrawnServer
 
@@ -88,6 +89,8 @@ def _read_comparisons() -> Iterator[tuple[str, Facts]]:
     yield "rp_filter", PROBES["rp_filter"].facts.model_validate(captured_case["facts"]["rp_filter"])
     drained_case = yaml.safe_load((PLAYBOOKS / "cases/ipvs/drained-by-a-change.yaml").read_text())
     yield "ipvs.withdrawn[]", WithdrawnServer.model_validate(drained_case["facts"]["ipvs"]["withdrawn"][0])
+    traffic = yaml.safe_load((PLAYBOOKS / "cases/traffic/service-stopped.yaml").read_text())["facts"]["failing_flows"]
+    yield "failing_flows.stopped_services[]", StoppedService.model_validate(traffic["stopped_services"][0])
     for file in sorted(PLAYBOOKS.glob("cases/path/*.yaml")):
         case_facts = yaml.safe_load(file.read_text()).get("facts", {}).get("flow_attempts", {})
         if added_facts := {name: case_facts[name] for name in ("compared", "bottlenecks") if name in case_facts}:

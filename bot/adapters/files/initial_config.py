@@ -120,6 +120,9 @@ def write_hosts(hosts: Mapping[str, Mapping[str, Any]], user: str, *, gate: bool
         "# The hosts that netdiag may access. Add more with `netdiag init HOST`. See `netdiag manual hosts.yaml`.",
         "",
         *(["defaults:", *defaults, ""] if user else []),
+        "# Uncomment this to report a host on which one of these programs is not running.",
+        "# expect: {programs: [sshd, nginx]}",
+        "",
         "hosts:",
         *(f"  {write_value(name)}: {write_value(dict(settings))}" for name, settings in hosts.items()),
     ]

@@ -31,7 +31,7 @@ def make_bot_client(url: str, token: str) -> Callable[[str, Mapping[str, Any]], 
         except (aiohttp.ClientError, TimeoutError, ValueError, RecursionError) as error:
             detail = sanitize_text(str(error) or type(error).__name__)
             raise ConfigError(
-                f"no valid netdiag response from {base} ({detail}): check that it matches the bot's http_listen"
+                f"no valid netdiag response from {base} ({detail}): check that it matches the bot's http.listen"
             ) from None
         if reply.status != 200 or not isinstance(answer, dict):  # noqa: PLR2004 - OK
             raise _read_refusal(answer, f"{base} returned HTTP {reply.status}")

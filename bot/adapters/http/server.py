@@ -90,7 +90,7 @@ def parse_address(listen: str) -> tuple[str, int]:
         host = host.removeprefix("[").removesuffix("]")
     is_valid_port = port.isdecimal() and 0 <= int(port) <= 65_535  # noqa: PLR2004 - ports
     if not colon or not host or not is_valid_port:
-        raise ConfigError(f'setting http_listen: "{listen}" is not an address; use 127.0.0.1:9180 or [::1]:9180')
+        raise ConfigError(f'setting http.listen: "{listen}" is not an address; use 127.0.0.1:9180 or [::1]:9180')
     return host, int(port)
 
 
@@ -117,7 +117,7 @@ async def serve_http(listen: str, routes: Routes, meter: Meter) -> AsyncIterator
     except (OSError, UnicodeError) as error:
         message = error.strerror if isinstance(error, OSError) else error
         raise Unavailable(
-            f"setting http_listen: cannot listen on {listen} ({message}); is another netdiag running?"
+            f"setting http.listen: cannot listen on {listen} ({message}); is another netdiag running?"
         ) from None
     try:
         _, bound_port, *_ = listener.sockets[0].getsockname()

@@ -19,6 +19,7 @@ from bot.adapters.slack import show_syntax
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.command_spec import CommandSpec, JobKind
 from bot.adapters.slack.command_table import BY_NAME, COMMANDS
+from bot.adapters.slack.fallback import NOTHING_CHANGED, ChangeNotUnderstood, offer_form
 from bot.adapters.slack.grammar.confirmation import UnconfirmedChange, require_literal_reason
 from bot.adapters.slack.grammar.loose_request import NearMiss
 from bot.adapters.slack.grammar.opening import strip_opening
@@ -90,6 +91,13 @@ def parse_command(
         return Command(CommandWord.FORM)
     plain_text = _remove_secrets(plain_text, names)
     plain_text = show_syntax.translate_shell_command(plain_text, names) or plain_text
+    try:
+        return _parse_plain_text(plain_text, names)
+    except ChangeNotUnderstood as error:
+        raise offer_form(error, split_reason(plain_text)[0], names) from None
+
+
+def _parse_plain_text(plain_text: str, names: TypedNames) -> Command:
     spec, arguments = _split_command(plain_text, names)
     request, _ = split_reason(plain_text)
     if (struck := STRIKETHROUGH.search(plain_text)) and struck.start() < len(request):
@@ -113,6 +121,13 @@ def parse_command(
         return _parse_prose_instead(plain_text, names, spec, error)
     require_literal_reason(command)
     return command
+
+
+def parse_exact_command(name: str, arguments: str, targets: Collection[str], hosts: Collection[str]) -> Command:
+    """Parse a command for the terminal, which takes no paraphrase. Raises RequestError."""
+    if len(arguments) > MAX_LENGTH:
+        raise RequestError(f"the command is too long ({len(arguments)} characters, the limit is {MAX_LENGTH})")
+    return _parse_arguments(BY_NAME[name], arguments, TypedNames(targets, (), None, _KEYWORDS, hosts))
 
 
 def _remove_secrets(text: str, names: TypedNames) -> str:
@@ -218,6 +233,8 @@ def _parse_prose_instead(text: str, names: TypedNames, spec: CommandSpec, error:
             raise _explain_refusal(spec, near_miss) from None
         if spec.overview and not isinstance(error, AmbiguousCommand):
             raise AmbiguousCommand(str(error), (), [spec.overview]) from None
+        if spec.kind is JobKind.CHANGE and not isinstance(error, AmbiguousCommand):
+            raise ChangeNotUnderstood(f"{error}.", (spec.usage,), ()) from None
         raise error
     try:
         command = _parse_sentence(text, names, near_miss)
@@ -252,10 +269,12 @@ def _offer_rewrite(rewrite: Rewrite, names: TypedNames, problem: str = "") -> Co
 
 
 def _explain_refusal(spec: CommandSpec, near_miss: NearMiss | None) -> AmbiguousCommand:
-    """Show the usage. No change is offered, because the words that were not understood may mean the opposite."""
+    """Show the usage. No values are offered, because the words that were not understood may mean the opposite."""
     spec = BY_NAME[near_miss.name] if near_miss and spec.name == "set" else spec  # its verbs start other changes too
     problem = f": {near_miss.error}" if near_miss and near_miss.name == spec.name else ""
-    message = f"Nothing was changed{problem}. To {spec.label[0].lower()}{spec.label[1:]}, use {spec.usage}"
+    message = f"{NOTHING_CHANGED}{problem}. To {spec.label[0].lower()}{spec.label[1:]}, use {spec.usage}"
+    if spec.kind is JobKind.CHANGE:
+        return ChangeNotUnderstood(f"{message}.", (spec.usage,), ())
     return AmbiguousCommand(f"{message}.", (spec.usage,), [spec.overview] if spec.overview else [])
 
 
@@ -268,12 +287,20 @@ def _parse_sentence(text: str, names: TypedNames, near_miss: NearMiss | None) ->
     if definition and not find_target(sentence) and not names.thread.target:
         return Command(CommandWord.HELP, rest=definition[1])
     specs = _find_best_commands(sentence, COMMANDS)
+    if _asks_for_value(sentence):
+        return _build_command(BY_NAME["sysctl"], sentence)
     if specs and all(spec.is_strict for spec in specs):
+        is_named = sentence.has(specs[0].name) or (near_miss and specs[0].name in (near_miss.name, "set"))
+        if specs[0].kind is JobKind.CHANGE and not is_named:  # its usage may have nothing to do with the request
+            raise ChangeNotUnderstood("I did not understand the request.", (), ())
         raise _explain_refusal(specs[0], near_miss)
     if reason:  # only a change has a reason
         sentence = read_sentence(f"{request_text}, {reason}", names, _CHANGE_VERBS)
     specs = _find_best_commands(sentence, (spec for spec in COMMANDS if not spec.is_strict))
     _check_spelling(sentence, specs[0] if specs else _DIAGNOSE)
+    if (specs in ([], [_DIAGNOSE]) or find_target(sentence)) and (verb := _find_change_verb(sentence)):
+        diagnoses = _list_suggestions([(_DIAGNOSE, sentence)]) if find_target(sentence) else []
+        raise ChangeNotUnderstood(f'I did not understand what to "{sanitize_text(verb, 60)}".', (), diagnoses)
     target = find_target(sentence) or names.thread.target or names.find_target("all")
     if target and specs in ([], [_DIAGNOSE]) and show_syntax.is_request_to_see(sentence):
         raise show_syntax.offer_topics(target, sentence, _format_arguments(_DIAGNOSE, sentence))
@@ -285,6 +312,22 @@ def _parse_sentence(text: str, names: TypedNames, near_miss: NearMiss | None) ->
         raise AmbiguousCommand("Did you mean one of these?", (), suggestions)
     spec = next((spec for spec in specs if _list_suggestions([(spec, sentence)])), specs[0])
     return _build_command(spec, sentence)
+
+
+def _asks_for_value(sentence: Sentence) -> bool:
+    """As in "confirm tcp_syncookies = 1 on web-1"."""
+    has_verb = any(token.word in _CHANGE_VERBS for token in sentence.tokens)
+    is_check = sentence.has(f"confirm|{vocabulary.CHECK}|{vocabulary.SHOW}") and not has_verb
+    return is_check and bool(sentence.find(Kind.ASSIGNMENT)) and bool(find_target(sentence))
+
+
+def _find_change_verb(sentence: Sentence) -> str:
+    """A verb that starts a clause and asks for a change. A read would not be the answer, unless it is "fix"."""
+    if sentence.has(f"sure|{vocabulary.CHECK}"):
+        return ""
+    verbs = f"{vocabulary.SET}|{vocabulary.REMOVE}|add|close|flush|kill|reboot|reload|restart".split("|")
+    tokens = (token for token in sentence.tokens if token.leads and token.imperative and not token.negated)
+    return next((token.text for token in tokens if token.word in verbs and token.word != "drop"), "")
 
 
 def _find_best_commands(sentence: Sentence, specs: Iterable[CommandSpec]) -> list[CommandSpec]:
@@ -335,8 +378,7 @@ def _check_is_diagnosis(sentence: Sentence) -> None:
         raise AmbiguousCommand("Nothing was changed. To request a change, use propose.", ("propose",), suggestions)
     lead_token = next((token for token in sentence.tokens if token.leads), None)
     if lead_token is not None and _is_change_verb(lead_token) and not is_requested:
-        message = f'I cannot "{lead_token.text}" that. To choose from the changes that I can make, use propose.'
-        raise AmbiguousCommand(message, ("propose",), suggestions)
+        raise ChangeNotUnderstood(f'I cannot "{lead_token.text}" that.', (), suggestions)
     if (
         sentence.names.thread.target
         and not sentence.has("check|look")
@@ -353,6 +395,8 @@ def _check_is_diagnosis(sentence: Sentence) -> None:
         return  # the engine resolves the target, or lists the hosts
     unknown_word = sanitize_text(unknown_tokens[0].text, 60)  # "reboot node-3" must not be answered with a diagnosis
     message = f'"{unknown_word}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
+    if hosts and unknown_tokens[0] is lead_token:  # it may be a verb
+        raise ChangeNotUnderstood(message, (unknown_word,), suggestions)
     if not suggestions and not sentence.names.thread.target:
         suggestions = ["help"]
     raise AmbiguousCommand(message, (unknown_word,), suggestions)

@@ -34,7 +34,8 @@ _OPENING_TO_SEE = re.compile(
 _STATUS_WORDS = "status|state"
 _VERDICT_WORDS = "problem|issue|wrong|trouble|diagnosis|diagnose|finding|health|healthy|ok|why|if|whether|going-on"
 _STATE_NOUNS = "table|cache|servers|rule|entry|entries|config|configuration|setting|counter|configured"
-_STATES = "failed|exited|established|close-wait|close_wait|time-wait|time_wait|syn-sent|unreplied|udp|tcp|ipv4|ipv6|nat"
+_TCP_STATES = "established|close-wait|close_wait|time-wait|time_wait|syn-sent"
+_STATES = f"failed|exited|{_TCP_STATES}|unreplied|udp|tcp|ipv4|ipv6|nat"
 _FILTER_BY_KEYWORD = {
     **{word: word for word in (*_STATES.split("|"), *DAEMONS - {"firewalld", "nftables"})},
     "default": "default",
@@ -71,6 +72,7 @@ def list_patterns() -> Iterator[str]:
     yield f"{'|'.join(name for name in names if '-' in name)} {no_symptom} !<exact-playbook>"
     yield f"{any_topic} <host> !<topic> {no_symptom} !<two-ends>"
     yield f"{any_topic} !<topic>|<unknown> {no_symptom} <thread>"
+    yield f"how-many|count|number {_TCP_STATES} <host>|<all> {no_verdict}|socket"
     yield f"logs|journal error <host>|<all> {no_verdict}"
     yield f"logs|journal error any <host>|<all> {no_verdict}"
     yield f"failed|exited|running|crashed units|services|containers <host>|<all> {no_verdict}"
@@ -229,6 +231,7 @@ def collect_show(sentence: Sentence) -> list[str]:
     ]
     # In "the IP routes of container web", the general words do not name the topic.
     topics.sort(key=lambda item: not item[1].keywords.isdisjoint(("ip", "address", "containers", "services")))
+    topics += [("connections", token) for token in sentence.tokens if token.keywords & set(_TCP_STATES.split("|"))]
     if not topics:
         return [find_target(sentence)]
     topic, topic_token = topics[0]

@@ -23,7 +23,7 @@ from bot.core.path.question import CAPTURE, parse_question
 from bot.core.report.watch import SUGGESTED_WATCH, parse_watch
 from bot.core.text import sanitize_text
 
-AUDIT_USAGE = "[TARGET] [by PERSON] [since TIME] [until TIME] [csv]"
+AUDIT_USAGE = "[TARGET] [TICKET|text=WORDS] [by PERSON] [since TIME] [until TIME] [csv]"
 _WATCH = re.compile(
     r"(?P<diagnosis>.*?)(?:^|\s)for\s+(?P<span>[0-9][0-9.]*\s?[a-z]+(?:\s?[0-9]+\s?[a-z]+)?)[.!?]?", re.IGNORECASE
 )

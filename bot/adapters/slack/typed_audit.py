@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from bot.adapters.slack.phrasing.vocabulary import TIME_UNIT
+from bot.adapters.slack.phrasing.vocabulary import DAEMONS, PLAYBOOKS_BY_TOPIC, TIME_UNIT
 from bot.adapters.slack.typed_names import TypedNames, clean_word
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
@@ -16,10 +16,15 @@ _FILTERS = {
     "until": "until",
     "to": "until",
     "format": "format",
+    "text": "text",
+    "ticket": "text",
+    "matching": "text",
 }
 _DAY = re.compile(r"today|yesterday|\d{4}-\d\d-\d\d", re.IGNORECASE)
 _UNIT = re.compile(r"hour|day|week", re.IGNORECASE)
 _REST_OF_TIME = re.compile(rf"\d\d?:\d\d|{TIME_UNIT}|ago", re.IGNORECASE)
+_TEXT = re.compile(r"[A-Z]{2,}-?\d+|#\d+|\D.* .+|(?:net|fs)\..+")
+"""A ticket, a quoted phrase or a sysctl."""
 _WHOLE_DAY = "on"
 
 
@@ -53,11 +58,16 @@ def read_audit_filters(words: Sequence[str], names: TypedNames, usage: str) -> t
             continue
         if not pending_filter and last_filter in ("since", "until") and _REST_OF_TIME.fullmatch(word):
             filters[last_filter] += f" {word}"
+        elif not (pending_filter or "text" in filters or names.find_target(word)) and _TEXT.fullmatch(word):
+            last_filter = "text"
+            filters["text"] = word
         elif not pending_filter and (names.find_target(word) or re.fullmatch(r"[^\d@].*[\d=].*", word)):
             hosts.append(names.find_target(word) or word)
         else:
             last_filter = pending_filter or _guess_filter(word)
             is_prose = not pending_filter and last_filter == "by" and word != "me" and names.is_keyword(word)
+            if is_prose and word.lower() in (*DAEMONS, *PLAYBOOKS_BY_TOPIC, "restart", "drain"):
+                last_filter, is_prose = "text", False
             if last_filter in filters or is_prose or (last_filter == "format" and word.lower() != "csv"):
                 raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')
             is_one_unit = last_filter == "since" and _UNIT.fullmatch(word)  # "last hour"

@@ -41,7 +41,7 @@ from bot.core.text import sanitize_text
 from bot.core.timeline.period import check_start, parse_period
 from bot.core.timestamps import format_stored_time
 
-audit = typer.Typer(no_args_is_help=True, help="List, export and verify the audit log.")
+audit = typer.Typer(no_args_is_help=True, help="List who changed what, and why. Export and verify the audit log.")
 cli.add_typer(audit, name="audit", rich_help_panel="Change")
 
 VERDICT_STYLES = {LogState.OK: ("green", 0), LogState.TAMPERED: ("bold red", 1), LogState.INCONCLUSIVE: ("yellow", 2)}
@@ -174,6 +174,7 @@ def list_entries(
     by: Annotated[str | None, typer.Option(metavar="PERSON", help="Show only what this person did.")] = None,
     since: Annotated[str | None, typer.Option(metavar="TIME", help="Start, such as 2d, 15:44 or a date (UTC).")] = None,
     until: Annotated[str | None, typer.Option(metavar="TIME", help="End, in the same format.")] = None,
+    text: Annotated[str, typer.Option(metavar="WORDS", help="Show only entries with this ticket or text.")] = "",
 ) -> None:
     """List the entries of the audit log, oldest first.
 
@@ -190,6 +191,7 @@ def list_entries(
         since=start,
         until=end,
         change=change or "",
+        text=text,
     )
     if audit_filter.hosts:
         audit_filter = replace(audit_filter, inventory=_load_inventory(inventory, state))

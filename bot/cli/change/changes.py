@@ -43,17 +43,19 @@ from bot.core.change.approval import (
     awaits_recheck,
     is_in_progress,
 )
+from bot.core.change.change import CHANGE_ID
 from bot.core.change.policy import Policy
 from bot.core.change.sequence import overall_risk
 from bot.core.change.state_index import may_become_permanent
-from bot.core.change.wording import describe_persistence, describe_result_note
+from bot.core.change.wording import describe_persistence, describe_result_note, label_steps
+from bot.core.errors import RequestError
 from bot.core.hosts.host import Host
 from bot.core.people import AccountStatus
 from bot.core.status.change import ChangeStatus, Phase, Records, change_status, describe_wait
 from bot.core.text import format_count, sanitize_text
 from bot.core.timestamps import humanize_timestamps
 from bot.engine.change.lasting.search import list_by_persistence
-from bot.engine.change.search import list_changes_of
+from bot.engine.change.search import ChangeSearch, list_changes_of
 from bot.engine.ports.store import StoreUnavailable
 from bot.engine.status import read_change_status, read_related
 
@@ -66,6 +68,7 @@ changes = typer.Typer(no_args_is_help=True, help="List and show changes: propose
 cli.add_typer(changes, name="changes", rich_help_panel="Change")
 
 EXIT_UNKNOWN = 3
+MAX_CHOICES = 10
 
 
 class ManualOutcome(StrEnum):
@@ -338,24 +341,52 @@ def deny(
 @cli.command("rollback", rich_help_panel="Change")
 @cli.command(rich_help_panel="Change", hidden=True)
 def revert(
-    change: ChangeArgument,
+    change: Annotated[str, typer.Argument(metavar="ID|TARGET", help="A change, or the hosts that it was applied to.")],
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
     playbooks: PlaybooksOption = None,
     state: StateOption = None,
     host: Annotated[str | None, typer.Option(metavar="TARGET", help="Roll back only these hosts of a rollout.")] = None,
+    words: Annotated[
+        list[str] | None, typer.Argument(metavar="[FILTER]...", help="With a target: `last`, or a word of the title.")
+    ] = None,
 ) -> None:
     """Request the rollback of an applied change, with all its steps and hosts. The rollback needs its own approval.
 
-    Example: netdiag rollback c0ffee
+    Examples:
+      netdiag rollback c0ffee
+      netdiag rollback web-1 last
     """
+
+    async def work(app: "App", user: AccountStatus) -> ChangeRecord:
+        if CHANGE_ID.fullmatch(change) and change not in app.inventory.hosts and not words:
+            return await app.operations.revert(change, user, host or "")
+        change_id, target = await _choose_rollback(app, [change, *(words or ())])
+        return await app.operations.revert(change_id, user, host or target)
+
     record = run_reconciled(
-        lambda app, user: app.operations.revert(change, user, host or ""),
+        work,
         inventory=inventory,
         playbooks=playbooks,
         state=state,
     )
     _report_result(record, "", output, success_state=ChangeState.PENDING)
+
+
+async def _choose_rollback(app: "App", words: Sequence[str]) -> tuple[str, str]:
+    """The only change that the words can mean, and its hosts if they are not all. Raises RequestError."""
+    from bot.cli.slack_words import parse_arguments  # noqa: PLC0415 - not needed for an ID
+
+    command = parse_arguments("rollback", words, app.inventory)
+    search = ChangeSearch(app.store, app.inventory, app.clock.now())
+    choices = await search.find_rollbacks(command.target, command.params)
+    offers = [status.record.change for status in choices.offers]
+    if not offers:
+        raise RequestError(f'there is nothing to roll back for "{" ".join(words)}"; see `netdiag changes list`')
+    if len(offers) > 1:
+        lines = "".join(f"\n  {offer.id}  {sanitize_text(label_steps(offer))}" for offer in offers[:MAX_CHOICES])
+        raise RequestError(f"{len(offers)} changes match. Add `last` or a word of the title, or give an ID:{lines}")
+    return offers[0].id, command.target if offers[0].id in choices.partial_ids else ""
 
 
 def _report_result(

@@ -1,6 +1,8 @@
-"""`netdiag propose HOST ACTION name=value …`: requests a change manually."""
+"""`netdiag propose HOST ACTION name=value …`, and its shorthands such as `set`: these request a change manually."""
 
 import json
+from collections.abc import Callable
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -23,7 +25,9 @@ from bot.cli.views import change as view
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.change.policy import Policy
+from bot.core.change.shorthands import SHORTHANDS, Shorthand
 from bot.core.errors import RequestError
+from bot.core.hosts.host import Inventory
 from bot.core.people import AccountStatus
 
 if TYPE_CHECKING:
@@ -57,20 +61,62 @@ def propose(
 
     Examples:
       netdiag propose node-3 sysctl.set net.ipv4.tcp_fin_timeout=30 --reason INC-4711
-      netdiag propose node-3 sysctl.set net.ipv4.tcp_rmem=4096 131072 6291456 --reason INC-4711
-      netdiag propose lb-1 ipvs.timeouts tcpfin=30 --reason "closed connections are filling the table"
-      netdiag propose lb-1 ipvs.prune service=10.96.0.10:6379 real_server=10.244.1.7:80 --reason "the pod is gone"
-      netdiag propose lb-1 ipvs.drain service=10.96.0.10:6379 real_server=10.244.1.8:80 --reason "kernel upgrade"
-      netdiag propose node-3 service.restart unit=nginx --reason "socket leak"
+      netdiag propose node-3 service.reload unit=nginx --reason "new certificate"
     """
-    change_request = DirectChangeRequest(host, action, parse_words(parameters or []), reason)
+    words = [_expand_key(word) if action == "sysctl.set" else word for word in parameters or ()]
+    request = DirectChangeRequest(host, action, parse_words(words), reason)
+    _request_change(lambda _inventory: request, output, inventory=inventory, playbooks=playbooks, state=state)
 
+
+def _expand_key(word: str) -> str:
+    from bot.adapters.slack.typed_changes import find_sysctl_key  # noqa: PLC0415 - not needed for --help
+
+    name, equals, value = word.partition("=")
+    return f"{find_sysctl_key(name) or name}={value}" if equals else word
+
+
+def _add_shorthand(name: str, shorthand: Shorthand) -> None:
+    help_text = (
+        f"{shorthand.label}. Nothing runs until it is approved.\n\n"
+        "Exit status: 0 waiting for approval, 1 refused, 2 a usage error.\n\n"
+        f"Example: netdiag {shorthand.example}"
+    )
+    words_help = f"{shorthand.usage} because REASON, as in Slack."
+
+    @cli.command(name, help=help_text, rich_help_panel="Change")
+    def request(
+        words: Annotated[list[str], typer.Argument(metavar="WORDS...", help=words_help, autocompletion=complete_host)],
+        reason: Annotated[str, typer.Option(help="The reason, instead of `because REASON`.")] = "",
+        output: FormatOption = Format.TEXT,
+        inventory: InventoryOption = None,
+        playbooks: PlaybooksOption = None,
+        state: StateOption = None,
+    ) -> None:
+        from bot.cli.slack_words import parse_arguments  # noqa: PLC0415 - not needed for --help
+
+        def parse(hosts: Inventory) -> DirectChangeRequest:
+            command = parse_arguments(name, words, hosts)
+            if not (command.target and command.params) or bool(reason) == bool(command.rest):
+                raise RequestError(f"give a host, the values and one reason: netdiag {shorthand.example}")
+            return DirectChangeRequest(command.target, shorthand.action, command.params, reason or command.rest)
+
+        _request_change(parse, output, inventory=inventory, playbooks=playbooks, state=state)
+
+
+for _name, _shorthand in SHORTHANDS.items():
+    _add_shorthand(_name, _shorthand)
+
+
+def _request_change(
+    parse: Callable[[Inventory], DirectChangeRequest], output: Format, **paths: Path | list[Path] | None
+) -> None:
     async def work(app: "App", user: AccountStatus) -> tuple[ChangeRecord, Policy]:
+        change_request = parse(app.inventory)
         with show_progress() as on_progress:
             return await app.operations.request_change(change_request, user, on_progress), app.policy.policy()
 
     try:
-        record, policy = run_as_user(work, inventory=inventory, playbooks=playbooks, state=state)
+        record, policy = run_as_user(work, **paths)
     except NotProposed as error:
         terminal.print_error(f"request rejected: {error}")
         raise typer.Exit(EXIT_NOT_DONE) from None

@@ -14,7 +14,14 @@ from bot.core.audit import format_command
 from bot.core.change.wording import describe_fix
 from bot.core.faults.expected import list_candidates
 from bot.core.report import order
-from bot.core.report.coverage import describe_all_clear, describe_coverage, describe_subjects, is_healthy, suggest_trace
+from bot.core.report.coverage import (
+    describe_all_clear,
+    describe_coverage,
+    describe_subjects,
+    is_healthy,
+    list_measurements,
+    suggest_trace,
+)
 from bot.core.report.quoted_lines import QUOTED_LINES
 from bot.core.report.report import (
     Finding,
@@ -119,6 +126,7 @@ def _coverage_line(report: Report) -> Iterator[RenderableType]:
         else:
             sentence = f"On the hosts that are ok: {text}."
         yield indent_lines(Text(sentence, style="dim"))
+    yield from (indent_lines(Text(sanitize_text(line, 900))) for line in list_measurements(report))
     if is_healthy(report) and (subjects := describe_subjects(report)):
         yield indent_lines(Text(subjects, style="dim"))
 

@@ -1,5 +1,6 @@
-"""Selects audit entries by host, person and time."""
+"""Selects audit entries by host, person, time and text."""
 
+import re
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -22,6 +23,7 @@ class AuditFilter:
     until: datetime | None = None
     change: str = ""
     inventory: Inventory = field(default_factory=lambda: Inventory(hosts={}), compare=False)
+    text: str = ""
 
     def matches(self, event: AuditEvent, name_actor: Callable[[str], str]) -> bool:
         if self.since and event.at < format_timestamp(self.since):
@@ -32,6 +34,8 @@ class AuditFilter:
         if self.hosts and not any(selector_includes(",".join(self.hosts), host) for host in hosts):
             return False
         if self.person and self.person.lower() not in _list_actor_names(event, name_actor):
+            return False
+        if self.text and not contains_text(" ".join(_list_texts(event.data)), self.text):
             return False
         return (event.change or "").startswith(self.change)
 
@@ -53,6 +57,19 @@ class LoggedNames:
     def add(self, event: AuditEvent, name_actor: Callable[[str], str]) -> None:
         self.hosts.update(_list_hosts(event))
         self.people.update(_list_actor_names(event, name_actor))
+
+
+def contains_text(text: str, query: str) -> bool:
+    """A plain search that ignores case. A number must be whole, so that INC-1 does not find INC-12."""
+    start = r"(?<!\d)" if query[:1].isdigit() else ""
+    end = r"(?!\d)" if query[-1:].isdigit() else ""
+    return re.search(start + re.escape(query) + end, text, re.IGNORECASE) is not None
+
+
+def _list_texts(value: object) -> list[str]:
+    if isinstance(value, Mapping):
+        return [text for item in value.values() for text in _list_texts(item)]
+    return [value] if isinstance(value, str) else []
 
 
 def check_person(person: str, known_people: Collection[str]) -> None:

@@ -36,6 +36,13 @@ def build_audit_row(record: ChangeRecord, outcome: str) -> AuditRow:
     change = record.change
     title = f"rollback: {label_steps(change)}" if change.reverts else label_steps(change)
     requester_key = record.asker if is_automated(record.asker) else change.requester
+    # The ticket of a proposed fix is given with its approval, so a finding's text comes last.
+    reasons = (
+        change.reason,
+        *(vote.why for vote in record.votes),
+        record.denial,
+        "" if change.reason else change.because,
+    )
     return AuditRow(
         time=record.intent_at or change.created,
         host=change.host,
@@ -44,9 +51,14 @@ def build_audit_row(record: ChangeRecord, outcome: str) -> AuditRow:
         approved_by=record.voters,
         denied_by=record.denied_by or "",
         outcome=outcome,
-        reason=change.reason or change.because,
+        reason="; ".join(dict.fromkeys(filter(None, reasons))),
         id=change.id,
     )
+
+
+def describe_participants(row: AuditRow) -> str:
+    names_by_verb = {"requested": row.requested_by, "approved": row.approved_by, "denied": row.denied_by}
+    return ", ".join(f"{verb} by {name}" for verb, name in names_by_verb.items() if name)
 
 
 def list_participants(record: ChangeRecord) -> set[str]:

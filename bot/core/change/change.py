@@ -1,6 +1,7 @@
 """Defines a change. Its hash (SHA-256 of RFC 8785 JSON) covers everything that the approval card shows."""
 
 import hashlib
+import re
 from collections.abc import Mapping
 from enum import StrEnum
 from typing import Any, Literal
@@ -15,6 +16,8 @@ Argv = tuple[str, ...]
 """One command as an argument vector. The arguments are never joined or expanded by a shell."""
 
 MAX_READY_TIMEOUT = 3600
+CHANGE_ID = re.compile(r"c(?=.*\d)[0-9a-f]+|c[0-9a-f]{5,}")
+"""An ID or its prefix."""
 
 PATH_PLAYBOOK = "path"
 """The playbook of the changes that `netdiag path` proposes."""

@@ -61,7 +61,7 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
             if not check.across:
                 results.add(playbook, check, checks.evaluate_check(check, playbook_facts, bound_params))
                 results.note_missing_subject(check, playbook_facts, bound_params)
-        for measure_definition in playbook.measures:
+        for measure_definition in (rule for rule in playbook.measures if not rule.on_request):
             variable_sets = [playbook_facts.variables(bound_params)]
             if measure_definition.rate and host_past and host_past.previous:
                 variable_sets.append(host_past.full_period.facts.with_expectations(playbook).variables(bound_params))

@@ -1,7 +1,7 @@
 # Installs the rules of `netdiag gate script --limits`. A copy beside them later shows whether the host has edited them.
 
 # Prints the rules of its input, without comments.
-list_rules() { awk '{ sub(/#.*/, ""); gsub(/\r/, ""); $1 = $1 } NF'; }
+list_rules() { awk '{ sub(/#.*/, ""); gsub(/\r/, "") } NF { $1 = $1; print }'; }
 
 # Succeeds if the host has no limits file, or one that is as an installer wrote it.
 has_unedited_limits() {

@@ -348,6 +348,8 @@ class MeasureSpec(FrozenModel):
     """Whether the value is per second. Measure a counter with `rate(…)`, never its total."""
     notable: float = Field(default=0, ge=0)
     """The minimum value for an outlier. Default: 5% of the limit."""
+    on_request: bool = False
+    """Whether it is only shown when someone asks for its playbook, and never stored."""
     at_limit: str = ""
     """What happens at the limit, in one sentence. It is shown in the forecast."""
 

@@ -51,6 +51,7 @@ def _compile_measure(
         rate=spec.rate,
         notable=spec.notable,
         at_limit=spec.at_limit,
+        on_request=spec.on_request,
     )
 
 

@@ -173,6 +173,7 @@ class MeasureRule:
     rate: bool
     notable: float
     at_limit: str
+    on_request: bool = False
 
 
 @dataclass(frozen=True, eq=False)

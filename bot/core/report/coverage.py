@@ -27,6 +27,12 @@ def describe_subjects(report: Report) -> str:
     return f"Covered: {', '.join(subjects)}." if subjects and not report.partial else ""
 
 
+def list_measurements(report: Report) -> list[str]:
+    if len(report.hosts) == 1:
+        return list(report.hosts[0].measurements)
+    return [f"{host.host}: {' · '.join(host.measurements)}" for host in report.hosts if host.measurements]
+
+
 def is_healthy(report: Report) -> bool:
     """Whether checks ran on every host, and no problem is known."""
     return (

@@ -259,6 +259,8 @@ class HostReport(FrozenModel):
     """Kernel settings by `netns-label key`, to find drift and to compare hosts of a group. Not part of the document."""
     unclear: tuple[str, ...] = Field(default=(), exclude=True)
     """Fingerprints of findings that peers or one sample leave undecided. They are not reported, but stay open."""
+    measurements: tuple[str, ...] = Field(default=(), exclude_if=lambda lines: not lines)
+    """In a run of chosen playbooks, their main figures with the limits."""
     has_compared_changes: bool = Field(default=False, exclude=True)
     """Whether `findings` has every lost change of the host."""
     not_root: str = ""

@@ -16,7 +16,6 @@ from bot.core.gate.requests import format_script_request
 from bot.core.hosts.host import FailureCause, Host, HostFailure, Transport
 from bot.core.text import sanitize_text
 from bot.core.visit.scripts import read_script
-from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.engine.diagnosis.observe import advise_root
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.hosts import SLOW_LOGIN_SECONDS, ProgramOutput, Shell
@@ -34,7 +33,7 @@ _ACCESS_SCRIPT = f"""\
 date +%s.%N
 for tool in {" ".join(REQUIRED_TOOLS + OPTIONAL_TOOLS)}; do command -v "$tool" >/dev/null 2>&1 && echo "$tool"; done
 :"""
-_SERVICES_SCRIPT = UNPRIVILEGED + LIST_PID_FILES + read_script(__name__, "check_access.find_services.sh")
+_SERVICES_SCRIPT = LIST_PID_FILES + read_script(__name__, "check_access.find_services.sh")
 """Prints the systemd version, the services with a TCP listener or else a pid file, and those that cannot reload."""
 SCRIPTS = {"access": _ACCESS_SCRIPT, "services": _SERVICES_SCRIPT}
 """The scripts that a gate host has installed for these checks."""

@@ -14,6 +14,7 @@ from bot.core.visit.totals import Comparison
 from bot.engine.diagnosis.dropped_senders import add_asymmetric_senders
 from bot.engine.diagnosis.observe import HostReader
 from bot.engine.diagnosis.queue_history import add_queue_history
+from bot.engine.diagnosis.service_history import compare_services
 from bot.engine.diagnosis.totals_loader import TotalsLoader
 from bot.engine.diagnosis.traffic_history import VariantReader, compare_traffic
 from bot.engine.ports.clock import Clock
@@ -50,6 +51,8 @@ class ComparingReader:
         visit = await compare_traffic(
             self.reader, host, visit, Comparison([totals.unpack() for totals in stored_totals], self.sweep)
         )
+        if isinstance(self.reader, VariantReader) and host.transport is not Transport.REPLAY:
+            visit = await compare_services(self.reader, host, visit)
         return add_queue_history(visit)
 
 

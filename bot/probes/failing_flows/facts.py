@@ -6,7 +6,7 @@ from typing import Annotated
 from pydantic import Field, computed_field
 
 from bot.core.text import format_count
-from bot.core.visit.probe import NULL_MEANS_ABSENT, PartialFacts
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, PartialFacts
 from bot.core.visit.units import Bytes, Milliseconds, PerSecond, Seconds
 from bot.probes._shared.derived import DerivedFacts
 from bot.probes._shared.flow_labels import format_endpoint
@@ -308,6 +308,21 @@ class LimitedTransfer(DerivedFacts):
         return format_endpoint(self.peer, self.port)
 
 
+class StoppedService(Facts):
+    """A service that earlier visits saw listening. It starts at boot, but is not running."""
+
+    unit: str
+    """Its name, as its manager has it."""
+    program: str
+    """That name without ".service"."""
+    ports: list[int]
+    """The TCP ports that it had, the lowest first."""
+    state: str
+    """Completes a sentence about it: "was stopped", "has failed (signal 9)", "is not running"."""
+    confirmed: bool
+    """Whether it has been down for two minutes, or since the previous visit. Otherwise this may be a deploy."""
+
+
 class FailingFlowsFacts(PartialFacts, DerivedFacts):
     """Traffic that is failing at the end of the visit."""
 
@@ -327,6 +342,8 @@ class FailingFlowsFacts(PartialFacts, DerivedFacts):
     """For each namespace, the transfer that waits longest in a queue on its path."""
     transfers: list[LimitedTransfer]
     """Transfers that a window limits, one for each peer and port."""
+    stopped_services: list[StoppedService] | None = Field(default_factory=list)
+    """Servers that have disappeared; null if their state was not read. It needs earlier sweeps of the host."""
     logs_not_read: str = ""
     """Why the logs were not read; otherwise empty. It is not in `unseen`, because only the checks of logs depend on
     it."""

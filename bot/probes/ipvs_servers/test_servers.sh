@@ -12,7 +12,11 @@ find_weighted_servers() {
     # An empty table has three lines of headings.
     { read -r _ && read -r _ && read -r _ && read -r _; } <"/proc/$pid/net/ip_vs" || continue
     echo "namespace $inode"
-    if [ "$inode" = "$NETNS_SELF" ]; then ipvsadm -Sn; else nsenter -t "$pid" -n ipvsadm -Sn; fi
+    if [ "$inode" = "$NETNS_SELF" ]; then
+      ipvsadm -Sn
+    else
+      nsenter -t "$pid" -n ipvsadm -Sn
+    fi
   done | awk -v targets=" $ipvs_servers " -v limit="$MAX_FOUND_SERVERS" '
     $1 == "namespace" { inode = $2 }
     $1 == "-a" && !/ -w 0( |$)/ && index(targets, " 0 " $2 " " $3 " " $5 " ") && count++ < limit {

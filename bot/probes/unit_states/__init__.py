@@ -1,6 +1,7 @@
-"""Reads the state of each service, and how it last exited. Sweeps do not run it."""
+"""Reads the state of each service, and how it last exited. A sweep runs it only if a server has disappeared."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, PartialFacts, Probe, Reading
@@ -46,15 +47,22 @@ class UnitStatesFacts(PartialFacts):
     """The units, sorted by name."""
     unloaded: list[str] | None = None
     """The names of the other installed units, which are therefore inactive; null if unknown."""
+    started_at_boot: list[str] | None = None
+    """The services that are enabled, also by a generator or a link in a runlevel; null if unknown."""
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnitStatesFacts:
     """Parse one block of properties for each unit. Raises ParseError."""
     reading = readings[-1]
     if reading.text.startswith("manager "):
-        return _convert_pid_files(UNITS_PROBE.parse(readings, other_facts))
+        header, _, rest = reading.text.partition("\n")
+        manager, _, enabled = header.removeprefix("manager ").partition(" ")
+        services = UNITS_PROBE.parse([replace(reading, text=f"manager {manager}\n{rest}")], other_facts)
+        boot_names = sorted(set(sanitize_text(enabled, len(header)).split()))
+        return _convert_pid_files(services).model_copy(update={"started_at_boot": boot_names or None})
     units = []
     names: set[str] = set()
+    boot_names = []
     properties, has_files, files = reading.text.partition("\nUnitFiles=")
     for block in properties.strip().split("\n\n"):
         values = dict(sanitize_text(line, 300).partition("=")[::2] for line in block.split("\n"))
@@ -64,8 +72,12 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnitStatesFa
         # systemd also loads the names that other units merely refer to.
         if (values.get("LoadState"), values["ActiveState"]) != ("not-found", "inactive"):
             units.append(_build_unit(values, reading.uptime))
+        if values.get("UnitFileState") in ("enabled", "enabled-runtime", "generated"):
+            boot_names.append(values["Id"])
     unloaded = sorted(set(sanitize_text(files, len(files)).split()) - names) if has_files else None
-    return UnitStatesFacts(units=sorted(units, key=lambda unit: unit.name), unloaded=unloaded)
+    return UnitStatesFacts(
+        units=sorted(units, key=lambda unit: unit.name), unloaded=unloaded, started_at_boot=sorted(boot_names)
+    )
 
 
 def _build_unit(values: Mapping[str, str], uptime: float) -> UnitState:

@@ -1,6 +1,7 @@
 # Prints the state of every service and socket unit that systemd has loaded, and the names of all unit files.
 #
-# Without systemd, it continues with the script of `units`. As a separate probe, that would query systemd a second time.
+# Without systemd, it prints the services that start at boot, and continues with the script of `units`. As a separate
+# probe, that would query systemd a second time.
 
 if [ -d /run/systemd/system ]; then
   systemctl --no-pager --all show '*.service' '*.socket' -p Id -p LoadState -p ActiveState -p SubState -p Result \
@@ -16,4 +17,9 @@ if [ -d /run/systemd/system ]; then
 fi
 PLAN=$(eval "$FIND_MANAGER")
 PLAN=${PLAN#services:}
-echo "manager $PLAN"
+printf 'manager %s' "$PLAN"
+for file in /etc/rc[2-5].d/S[0-9][0-9]* /etc/runlevels/default/*; do
+  name=${file##*/}
+  case $name in *[!A-Za-z0-9:_.@-]*) ;; *) printf ' %s' "${name#S[0-9][0-9]}" ;; esac
+done
+echo

@@ -26,3 +26,4 @@ expect:
     evidence:
       offset_seconds: -0.512
     summary: 0.5 s behind C0000201
+  measures: [{id: clock-offset, value: 512, limit: 100}]

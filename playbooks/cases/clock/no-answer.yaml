@@ -14,3 +14,4 @@ expect:
   - clock-skewed
   - clock-unsynchronized
   - clock-differs
+  measures: [{id: clock-offset, absent: true}]

@@ -25,5 +25,6 @@ expect:
           key: net.netfilter.nf_conntrack_max, value: '2000'}, say: buys time}]}
   - {id: conntrack-near-full, explained_by: conntrack-full}
   measures:
+    - {id: conntrack-entries-now, value: 300, limit: 1000}
     - {id: conntrack-entries, scope: {namespace: shop}, value: 995, limit: 1000}
     - {id: conntrack-entries, scope: {namespace: host}, value: 300, limit: 1000}

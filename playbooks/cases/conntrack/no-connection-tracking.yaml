@@ -17,4 +17,5 @@ facts:
 expect:
   status: ok
   measures:
+    - {id: conntrack-entries-now, absent: true}
     - {id: conntrack-entries, absent: true}

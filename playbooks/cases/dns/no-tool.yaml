@@ -15,4 +15,5 @@ facts:
   units: {}
   netns: {}
 expect: {status: unknown, unknown: [resolver], undecided: [dns-server-silent, dns-server-unreachable, dns-server-failing,
-    dns-server-slow, dns-configuration, dns-cache-only, dns-forwarder-silent, dns-client-refused]}
+    dns-server-slow, dns-configuration, dns-cache-only, dns-forwarder-silent, dns-client-refused],
+    measures: [{id: dns-response-time, absent: true}]}

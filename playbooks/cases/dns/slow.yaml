@@ -11,3 +11,4 @@ expect:
   status: warning
   findings:
   - {id: dns-server-slow, summary: "DNS server 10.0.0.53 is losing or delaying queries", cause: "did not respond to the first query"}
+  measures: [{id: dns-response-time, value: 1010, limit: 1000}]

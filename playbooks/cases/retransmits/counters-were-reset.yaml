@@ -14,4 +14,5 @@ facts:
     connections: []
     paths: []
     more: 0
-expect: {status: unknown, undecided: [retransmission-spike, syn-retransmits, socket-backlog-drops, receiver-stalls]}
+expect: {status: unknown, undecided: [retransmission-spike, syn-retransmits, socket-backlog-drops, receiver-stalls],
+    measures: [{id: retransmitted-now, absent: true}]}

@@ -46,3 +46,4 @@ expect:
     summary: 'named on UDP 0.0.0.0:53 in host: 3000.0 packets/s'
   - id: udp-receive-errors
     explained_by: udp-receive-drops
+  measures: [{id: udp-errors-now, value: 3000}]

@@ -11,3 +11,4 @@ expect:
   findings:
     - {id: udp-receive-drops, summary: a process on UDP}
     - {id: udp-receive-errors, explained_by: udp-receive-drops}
+  measures: [{id: udp-errors-now, absent: true}]

@@ -192,7 +192,7 @@ cards:
       *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
       *Then, with a separate approval: *service.reload.
       [Approve (Run this now? node-3: net.core.somaxconn 128 → 4096. Low risk: no traffic is interrupted. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 1 approval from @U0BOB or @U0CAROL · expires 09:30 · requested by dave
+      ⏳ Needs 1 approval from @U0BOB or @U0CAROL · expires 09:30 · requested by dave
   several steps with one approval:
     change: whole
     around: {asked: [[bob, U0BOB], [carol, U0CAROL]]}
@@ -207,7 +207,7 @@ cards:
       *Does not fix: *settings that the service only reads when it starts.
       *Not persistent: *Set `net.core.somaxconn` in the pod's securityContext.
       [Approve (Approve this? node-3: net.core.somaxconn 128 → 4096, then reload shop. Medium risk: connections stay. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 2 approvals from @U0BOB and @U0CAROL, because service.reload cannot be rolled back, so it counts as high risk · expires 09:15 · requested by dave
+      ⏳ Needs 2 approvals from @U0BOB and @U0CAROL, because service.reload cannot be rolled back, so it counts as high risk · expires 09:15 · requested by dave
   a restart stays after a rollback, and the card says why it needs two approvals:
     change: restarts
     around: {asked: [[bob, U0BOB], [carol, U0CAROL]]}
@@ -220,7 +220,7 @@ cards:
       *High risk: *open connections are closed.
       *Rollback: *lower `somaxconn` 4096 → 128. “restart nginx” cannot be rolled back.
       [Approve (Approve this? node-3: raise somaxconn 128 → 4096, then restart nginx. High risk: open connections are closed. It can be partly rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 2 approvals from @U0BOB and @U0CAROL, because service.restart is high risk · expires 09:15 · requested by dave
+      ⏳ Needs 2 approvals from @U0BOB and @U0CAROL, because service.restart is high risk · expires 09:15 · requested by dave
   what was done may stay:
     change: kept
     says: |
@@ -235,7 +235,7 @@ cards:
       *Not persistent: *Set `net.core.somaxconn` in the pod's securityContext.
       *If a step fails: *earlier steps stay applied.
       [Approve (Approve this? node-3: net.core.somaxconn 128 → 4096, then reload shop. Medium risk: connections stay. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 2 approvals from net-oncall, because service.reload cannot be rolled back, so it counts as high risk · expires 09:15 · requested by dave
+      ⏳ Needs 2 approvals from net-oncall, because service.reload cannot be rolled back, so it counts as high risk · expires 09:15 · requested by dave
   one of two approved:
     change: restart
     record:
@@ -251,7 +251,7 @@ cards:
       *Note: *Tell the warehouse first, whose orders wait meanwhile.
       *Does not fix: *legacy-api does not close finished connections, so they pile up again.
       [Approve (Run this now? node-4: net.core.somaxconn 128 → 4096. High risk: every connection of legacy-api drops, and it does not answer until it is up again. It cannot be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      *Approved by bob. *Needs 1 more approval from @U0CAROL · expires 09:15 · requested by dave
+      *Approved by bob. *⏳ Needs 1 more approval from @U0CAROL · expires 09:15 · requested by dave
       bob: INC-4711
   two approvals by a user group, somebody takes care:
     change: restart
@@ -266,7 +266,7 @@ cards:
       *Note: *Tell the warehouse first, whose orders wait meanwhile.
       *Does not fix: *legacy-api does not close finished connections, so they pile up again.
       [Approve (Approve this? node-4: net.core.somaxconn 128 → 4096. High risk: every connection of legacy-api drops, and it does not answer until it is up again. It cannot be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 2 approvals from @S0DUTY, because service.restart is high risk · expires 09:15 · requested by dave · @U0CAROL is on it
+      ⏳ Needs 2 approvals from @S0DUTY, because service.restart is high risk · expires 09:15 · requested by dave · @U0CAROL is on it
   long commands:
     change: drain
     around: {asked: [[bob, U0BOB], [carol, ""], [dave, U0DAVE]]}
@@ -281,7 +281,7 @@ cards:
       *Rollback: *put the server back; automatic on failure.
       *Does not fix: *a saved table that is loaded at boot brings it back.
       [Approve (Run this now? lb-1: net.core.somaxconn 128 → 4096. Medium risk: connections through the other server are not touched. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 1 approval from @U0BOB, carol or @U0DAVE · expires 09:30 · requested by dave
+      ⏳ Needs 1 approval from @U0BOB, carol or @U0DAVE · expires 09:30 · requested by dave
   a revert:
     change: undo
     around: {asked: [[bob, U0BOB]]}
@@ -292,7 +292,7 @@ cards:
       *Low risk: *shop may drop connections again.
       *Rollback: *raise the queue limit of shop; automatic on failure.
       [Approve (Run this now? node-3: net.core.somaxconn 128 → 4096. Low risk: shop may drop connections again. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 1 approval from @U0BOB · expires 09:30 · rollback requested by carol
+      ⏳ Needs 1 approval from @U0BOB · expires 09:30 · rollback requested by carol
   from an older release:
     change: from an older release
     says: |
@@ -302,7 +302,7 @@ cards:
       *Low risk: *none.
       *Rollback: *possible; automatic on failure.
       [Approve (Run this now? node-3: net.core.somaxconn 128 → 4096. Low risk: none. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 1 approval from net-oncall · expires 09:30 · requested by dave
+      ⏳ Needs 1 approval from net-oncall · expires 09:30 · requested by dave
   asked by a sweep, until tomorrow:
     change: drain
     record: {asker: "schedule:nightly"}
@@ -318,7 +318,7 @@ cards:
       *Rollback: *put the server back; automatic on failure.
       *Does not fix: *a saved table that is loaded at boot brings it back.
       [Approve (Run this now? lb-1: net.core.somaxconn 128 → 4096. Medium risk: connections through the other server are not touched. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 1 approval from net-oncall · expires 09:30, on a day · requested by the nightly sweep (owner: dave)
+      ⏳ Needs 1 approval from net-oncall · expires 09:30, on a day · requested by the nightly sweep (owner: dave)
   halted:
     around: {asked: [[bob, U0BOB]], switch: {why: bad rollout, by: alice, at: "2030-05-13T08:58:00Z"}}
     says: |
@@ -391,7 +391,7 @@ cards:
     record: {<<: *done, effect: resolved, effect_note: "shop accepts every connection again. Dropped: none.", measures: [[Dropped, about 500 connections a second → 0]]}
     says: |
       node-3: change applied and verified. The problem is fixed.
-      # node-3: change applied and verified
+      # ✅ node-3: change applied and verified
       *Change: *`net.core.somaxconn` 128 → 4096.
       *Dropped: *about 500 connections a second → 0.
       *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
@@ -404,7 +404,7 @@ cards:
     record: {<<: *done, effect: resolved, effect_note: "Dropped: none.", rechecked_at: "2030-05-13T09:05:00Z"}
     says: |
       node-3: change applied and verified. The problem is fixed.
-      # node-3: change applied and verified
+      # ✅ node-3: change applied and verified
       *Change: *`net.core.somaxconn` 128 → 4096.
       *Now: *Dropped: none.
       *Rechecked: *still fixed at 09:05.
@@ -418,7 +418,7 @@ cards:
     record: {<<: *done, effect: resolved, effect_note: "Dropped: none.", rechecked_at: "2030-05-13T09:20:00Z", recheck_error: "the host could not be read: connection refused"}
     says: |
       node-3: change applied and verified. The problem is fixed.
-      # node-3: change applied and verified
+      # ✅ node-3: change applied and verified
       *Change: *`net.core.somaxconn` 128 → 4096.
       *Now: *Dropped: none.
       *Not rechecked: *the host could not be read: connection refused.
@@ -614,7 +614,7 @@ cards:
     record: {<<: *done, effect: resolved, effect_note: the finding is gone}
     says: |
       node-3: change applied and verified. The problem is fixed.
-      # node-3: change applied and verified
+      # ✅ node-3: change applied and verified
       *Change: *`net.core.somaxconn` 128 → 4096.
       *Now: *the finding is gone.
       *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
@@ -806,7 +806,7 @@ cards:
       *Does not fix: *lost after a reboot.
       *Not persistent: *run this at each boot: ipvsadm --set 900 30 300.
       [Approve (Run this now? node-3: net.core.somaxconn 128 → 4096. Low risk: no open connection is interrupted. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 1 approval from @U0BOB or @U0CAROL · expires 09:30 · requested by alice
+      ⏳ Needs 1 approval from @U0BOB or @U0CAROL · expires 09:30 · requested by alice
 
   asked for by name, and done:
     change: wish
@@ -850,7 +850,7 @@ cards:
       *Low risk: *none.
       *Rollback: *possible.
       [Approve (Run this now? node-3, node-4, node-5: net.core.somaxconn 128 → 4096. Low risk: none. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 1 approval from @U0BOB · expires 09:30 · requested by alice
+      ⏳ Needs 1 approval from @U0BOB · expires 09:30 · requested by alice
 
   on several hosts, and the first is good:
     change: fleet

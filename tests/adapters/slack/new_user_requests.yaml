@@ -97,7 +97,7 @@
 - {text: "make the conntrack table bigger on node-4", intent: "propose fix or ask value", command: "propose node-4 sysctl.set key=net.netfilter.nf_conntrack_max"}
 - {text: "bounce docker on node-2", intent: "propose restart", command: "propose node-2 service.restart unit=docker"}
 - {text: "can you restart nginx on node-1 and node-2", intent: "propose restarts", command: "propose node-1,node-2 service.restart unit=nginx"}
-- {text: "route 10.20.0.0/24 via 10.0.0.1 on node-4", intent: "propose route change", command: "propose node-4 route.add to=10.20.0.0/24 via=10.0.0.1"}
+- {text: "route 10.20.0.0/24 via 10.0.0.1 on node-4", intent: "no verb, so no change", command: "diagnose node-4 routes*"}
 - {text: "drop the stale real server on lb-1", intent: "propose real server removal", command: "propose lb-1 ipvs.prune"}
 - {text: "unblock port 443 on node-1", intent: "propose fix or say unsupported", command: "diagnose node-1"}
 - {text: "go ahead and fix it", intent: "propose last fix or ask host", command: "diagnose"}

@@ -257,8 +257,8 @@ AMBIGUOUS_COMMANDS: dict[str, tuple[str, ...]] = {
     "resme": ("resume",),
     "silnce node-3 for 2h because x": ("silence node-3 for 2h because x",),
     "swep nightly now": ("sweep nightly now",),
-    "reboot node-3": ("node-3",),
-    "please wipe node-3": ("node-3",),
+    "reboot node-3": ("node-3", "propose"),
+    "please wipe node-3": ("node-3", "propose"),
     "please restart nginx on node-3 because x": ("propose node-3 service.restart unit=nginx because x",),
 }
 """The parser never guesses a host that does not exist, or a command that changes something."""

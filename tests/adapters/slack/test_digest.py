@@ -72,7 +72,7 @@ def test_digest_lists_new_problems_before_resolved_and_known_ones() -> None:
     message = digest_text(FULL_DIGEST)
     order = [
         "14 hosts: nginx is dropping",
-        "New, critical. ",
+        "New, 🔴 critical. ",
         "Also",
         "Worse for 5 h",
         "Flapping",
@@ -190,7 +190,7 @@ def test_the_message_of_an_event_counts_the_later_ones_and_never_says_resolved()
     text = message_text(
         verdict_message(verdict, (), EventsSinceDiagnosis(faults=faults, diagnosed_at={"n1": visit_time}))
     )
-    assert "Past event, warning. Dropped 600. It has happened 2 more times since." in text
+    assert "Past event, 🔶 warning. Dropped 600. It has happened 2 more times since." in text
 
 
 def test_a_diagnosis_that_found_an_event_is_not_edited_to_say_resolved() -> None:

@@ -38,7 +38,8 @@ def list_changes(request: str) -> list[Command]:
         commands = [parse(suggestion, thread) for suggestion in error.suggestions]
     except RequestError:
         commands = []
-    return [command for command in commands if find_spec(command).is_strict]
+    empty_forms = [Command(CommandWord.PROPOSE, host) for host in ("", *outcomes.HOSTS)]
+    return [command for command in commands if find_spec(command).is_strict and command not in empty_forms]
 
 
 @pytest.mark.parametrize(("text", "expected"), CHANGE_REQUESTS, ids=[text for text, _ in CHANGE_REQUESTS])

@@ -40,7 +40,7 @@ def test_short_host_list_puts_unhealthy_hosts_first() -> None:
         list_hosts(web_inventory, select_hosts(web_inventory, "all"), "", states, now=START, name="/netdiag")
     )
     assert "1 critical, 1 not checked recently, 1 ok." in text
-    assert text.index("web-1: critical (accept queue overflows), 12 min ago") < text.index("web-0: ok, just now")
+    assert text.index("web-1: 🔴 critical (accept queue overflows), 12 min ago") < text.index("web-0: ok, just now")
 
 
 def test_long_host_list_is_summarized_by_group() -> None:
@@ -52,7 +52,7 @@ def test_long_host_list_is_summarized_by_group() -> None:
     group_message = list_hosts(
         web_inventory, select_hosts(web_inventory, "web"), "web", states, now=START, name="/netdiag"
     )
-    assert "web-77: warning" in message_text(group_message)
+    assert "web-77: 🔶 warning" in message_text(group_message)
     assert "and 480 more" in message_text(group_message)
     assert [find_violations(message.body()) for message in (message, group_message)] == [[], []]
 

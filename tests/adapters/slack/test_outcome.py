@@ -74,7 +74,7 @@ STATE_CASES: dict[str, tuple[dict[str, Any], str, str]] = {
     ),
     "cured": (
         {"effect": Effect.RESOLVED, "votes": (VOTE,)},
-        "node-3: fixed. nginx accepts every connection again",
+        "node-3: ✅ fixed. nginx accepts every connection again",
         "net.core.somaxconn 128 → 4096. Approved by bob.",
     ),
 }
@@ -87,7 +87,7 @@ def test_heading_and_text_match_each_change_state(moment: str) -> None:
     assert (heading(rendered), expected_text in message_text(rendered)) == (expected_heading, True), message_text(
         rendered
     )
-    assert rendered.text.startswith(expected_heading)
+    assert rendered.text.startswith(expected_heading.replace("✅ ", ""))
 
 
 def test_notified_approvers_are_named() -> None:
@@ -121,7 +121,7 @@ def test_insufficient_fix_points_to_its_follow_up_change() -> None:
     assert heading(rendered) == IMPACT
     assert "The fix is applied, but the problem persists. Next: " in message_text(rendered)
     assert rendered.text.endswith("Step 2 needs approval.")
-    assert ": fixed. " in heading(
+    assert ": ✅ fixed. " in heading(
         render_outcomes(make_parent("a"), first, make_record("elsewhere", effect=Effect.RESOLVED))
     )
 
@@ -143,7 +143,7 @@ def test_while_all_changes_are_stopped_the_fix_is_on_hold() -> None:
 
 def test_cause_absent_from_a_later_visit_is_shown_as_resolved() -> None:
     rendered = render_outcomes(replace(make_parent("a"), absent=(("node-3", "a"),)))
-    assert heading(rendered) == "node-3: nginx accepts every connection again"
+    assert heading(rendered) == "node-3: ✅ nginx accepts every connection again"
 
 
 def test_superseded_message_shrinks_to_a_link_to_the_latest_result() -> None:
@@ -163,7 +163,7 @@ def test_message_from_an_older_release_is_updated_with_the_outcome() -> None:
     )
     rendered = add_outcomes(legacy_parent, [make_record("a", effect=Effect.RESOLVED)])
     assert rendered is not None
-    assert heading(rendered) == "node-3: fixed"
+    assert heading(rendered) == "node-3: ✅ fixed"
     assert "Queue overflows" in message_text(rendered)
 
 

@@ -88,7 +88,7 @@ async def test_sweep_reports_a_fault_and_its_resolution_after_an_approved_fix(te
     assert (await team.sweep()).phase is RunPhase.POSTED
     (root,) = team.slack.messages("#netops")
     assert re.match(
-        r"0 of 1 host passed the \S+ sweep node-3: it serves an old value New, critical", message_text(root)
+        r"0 of 1 host passed the \S+ sweep node-3: it serves an old value New, 🔴 critical", message_text(root)
     )
     await team.slack.wait_until(lambda: list_pending_cards(team.thread(root)))
     thread = team.thread(root)
@@ -99,7 +99,7 @@ async def test_sweep_reports_a_fault_and_its_resolution_after_an_approved_fix(te
     (change_id,) = team.fleet.store.records
     await team.slack.wait_until(lambda: team.fleet.store.records[change_id].state is ChangeState.DONE, 60)
     assert team.world.host.current_value == "new"
-    await team.slack.wait_until(lambda: "node-3: fixed" in team.replies()[0], 60)
+    await team.slack.wait_until(lambda: "node-3: ✅ fixed" in team.replies()[0], 60)
     await team.sweep()
     assert "Resolved: it serves an old value." in team.replies()[-1]
 
@@ -131,7 +131,7 @@ async def test_failed_post_is_retried_and_appears_once_with_its_card(team: Sweep
         assert (await team.fleet.sweeper.repost_digest(SWEEP, evaluated_run)).phase is RunPhase.POSTED
     (root,) = team.slack.messages("#netops")
     assert re.match(
-        r"0 of 1 host passed the \S+ sweep node-3: it serves an old value New, critical", message_text(root)
+        r"0 of 1 host passed the \S+ sweep node-3: it serves an old value New, 🔴 critical", message_text(root)
     )
     await team.slack.wait_until(lambda: list_pending_cards(team.thread(root)))
     assert len(list_pending_cards(team.thread(root))) == 1
@@ -175,4 +175,4 @@ async def test_silenced_finding_is_not_posted_until_the_silence_expires(team: Sw
     assert "guest" in message_text(team.slack.ephemerals("dave")[-1])
     team.fleet.clock.tick(7_200)
     await team.sweep()
-    assert "New, critical." in team.replies()[-1]
+    assert "New, 🔴 critical." in team.replies()[-1]

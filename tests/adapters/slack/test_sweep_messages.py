@@ -317,7 +317,7 @@ async def test_sweep_marks_an_earlier_result_resolved_only_if_the_fault_is_gone(
     await bot.slack.wait_until(lambda: ("slack-verdict", "r1") in bot.store.memory)
     for host_report, heading in (
         (make_faulty_host(), "node-3: nginx is dropping about 40"),
-        (host(healthy=("accept-queue-overflow",)), "node-3: nginx accepts every connection again"),
+        (host(healthy=("accept-queue-overflow",)), "node-3: ✅ nginx accepts every connection again"),
     ):
         assert await post_digest(
             bot, digest=make_digest(quiet=True, run="r8"), report=make_report(host_report, run="r8"), pictures=()
@@ -335,7 +335,9 @@ async def test_digest_is_updated_when_a_change_resolves_a_finding(bot: Bot) -> N
     account = AccountStatus(Actor("slack", f"{bot.slack.team_id}:U0BOB", "bob"))
     await bot.operations.apply("c0sweep00", account, DONE, Effect.RESOLVED)
     bot.front._cards.wake.set()
-    await bot.slack.wait_until(lambda: "node-3: fixed. nginx accepts every connection again" in channel_texts(bot)[0])
+    await bot.slack.wait_until(
+        lambda: "node-3: ✅ fixed. nginx accepts every connection again" in channel_texts(bot)[0]
+    )
 
 
 async def test_still_open_line_is_updated_when_a_fix_resolves_it(bot: Bot) -> None:
@@ -344,7 +346,7 @@ async def test_still_open_line_is_updated_when_a_fix_resolves_it(bot: Bot) -> No
         severity=Severity.WARNING, places=(make_affected_host("node-4", harm="DNS lookups are slow"),)
     )
     assert await post_digest(bot, digest=make_digest(run="r8", items=(new_item,), open=(open_cause,)), report=None)
-    assert "node-3: nginx is dropping about 40 connections/s Still open for 3 d, critical" in channel_texts(bot)[0]
+    assert "node-3: nginx is dropping about 40 connections/s Still open for 3 d, 🔴 critical" in channel_texts(bot)[0]
     await bot.operations.propose("carol", "r1", id="c0sweep00", fingerprint="f-node-3")
     await RunThread("C0NETOPS", bot.slack.messages("#netops")[0].ts).save(bot.store, "r1")
     card = await bot.card("c0sweep00")

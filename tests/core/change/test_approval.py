@@ -434,7 +434,7 @@ def test_unlisted_requester_is_allowed_unless_the_policy_forbids_it() -> None:
 def test_a_sysctl_without_a_safe_range_must_be_listed_in_the_policy(listed: tuple[str, ...], allowed: bool) -> None:
     base_change = build_change()
     other = base_change.model_copy(
-        update={"plan": base_change.plan.model_copy(update={"other_sysctl": "net.ipv4.tcp_retries2"})}
+        update={"plan": base_change.plan.model_copy(update={"other_sysctl": "net.ipv4.tcp_autocorking"})}
     )
     conditions = make_conditions(policy=replace(POLICY, other_sysctls=listed))
     requirement = approval.required_approval(other, conditions)

@@ -24,9 +24,9 @@ def root(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def install(root: Path, verb: str = "install", before: str = "") -> str:
+def install(root: Path, verb: str = "install", before: str = "", limits: str = "") -> str:
     path_pattern = r"/home/|/etc/(?:passwd|sudoers\.d|netdiag)|/usr/libexec/netdiag|/var/lib/netdiag"
-    script = re.sub(path_pattern, rf"{root}\g<0>", write_installer(["ssh-ed25519 AAAA"]))
+    script = re.sub(path_pattern, rf"{root}\g<0>", write_installer(["ssh-ed25519 AAAA"], limits=limits))
     result = subprocess.run(
         ["unshare", "-p", "--fork", "--mount-proc", "sh", "-s", verb],
         input=f"visudo() {{ :; }}\n{before}\n{script}",
@@ -106,3 +106,21 @@ def test_session_search_spawns_no_process_for_shells_of_other_users() -> None:
         list_processes is_gate 3>&1"""
     argv = ["unshare", "-p", "--fork", "--kill-child", "--mount-proc", "sh", "-c", script]
     assert subprocess.check_output(argv, text=True, timeout=60) == "/proc/1\n"
+
+
+def test_rules_replace_the_hosts_own_edits_only_on_request(root: Path) -> None:
+    file = root / "etc/netdiag/limits"
+    first, second = "allow read # it's $(false)\nallow ipvs.drain host", "allow read\nallow ipvs.prune host"
+    install(root)
+    assert install(root, limits=first).endswith("changed")
+    assert (install(root, limits=first), install(root), file.read_text()) == ("up to date", "up to date", f"{first}\n")
+
+    edited = f"{first}\ndeny logs\n"
+    file.write_text(edited)
+    assert "kept the edits" in install(root, limits=first)
+    (root / AUTHORIZED_KEYS).write_text("")
+    assert re.search("only on this host: +deny logs.*nothing was installed", install(root, limits=second), re.DOTALL)
+    assert (file.read_text(), (root / AUTHORIZED_KEYS).read_text()) == (edited, "")
+
+    install(root, "replace-limits", limits=second)
+    assert (file.read_text(), file.with_suffix(".previous").read_text()) == (f"{second}\n", edited)

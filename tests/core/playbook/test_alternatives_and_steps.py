@@ -89,7 +89,7 @@ def test_functions_for_texts(expression, text):
     ("listener", "name", "calls"),
     [
         ({}, "nginx", []),
-        ({"process": ""}, "a process", []),
+        ({"process": ""}, "the server on :80", []),
         (
             {"unit": "web.service", "server": {"restart": "web.socket"}},
             "nginx",

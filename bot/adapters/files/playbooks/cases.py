@@ -17,6 +17,7 @@ from bot.adapters.files.strict_yaml import Document, load
 from bot.adapters.files.validate import validate_document
 from bot.core.diagnosis.diagnosis import add_cross_host_findings, diagnose_snapshot
 from bot.core.diagnosis.increase import read_totals
+from bot.core.diagnosis.measurements import compute_measures
 from bot.core.diagnosis.retained_visit import RetainedVisit, probes_to_keep, retain_visit
 from bot.core.durations import DAY
 from bot.core.errors import ConfigError, NetdiagError, suggest_name
@@ -140,6 +141,10 @@ def diagnose_case_snapshot(
     """Raises ConfigError, or RequestError for invalid parameters."""
     check_parameters([playbook], case.params)
     report = diagnose_snapshot([playbook], snapshot, case.params)
+    unstored = compute_measures(
+        playbook, [rule for rule in playbook.measures if rule.on_request], snapshot, case.params
+    )
+    report = report.model_copy(update={"measures": (*report.measures, *unstored)})
     host_visit = _keep_for_comparison(case, snapshot.host, snapshot, playbook)
     visits = [host_visit]
     visits += [

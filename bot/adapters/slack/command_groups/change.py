@@ -5,6 +5,7 @@ from bot.adapters.slack.command_groups.shared import RESTART
 from bot.adapters.slack.command_spec import Access, Arguments, CommandSpec, HelpGroup, JobKind
 from bot.adapters.slack.phrasing.vocabulary import IPVS, REAL_SERVER, REMOVE, SET
 from bot.adapters.slack.syntax import ChangeSyntax
+from bot.core.change.shorthands import SHORTHANDS
 
 _SCRIPT = "script|runbook"
 
@@ -13,13 +14,25 @@ def _build_change_arguments(action: str, usage: str) -> Arguments:
     return Arguments(usage, ChangeSyntax(action), action=action)
 
 
-SET_COMMAND = CommandSpec(
-    name="set",
-    word=CommandWord.PROPOSE,
-    group=HelpGroup.CHANGE,
-    label="Set a sysctl",
-    example="set web-1 net.core.somaxconn=4096 because INC-42",
-    arguments=_build_change_arguments("sysctl.set", "HOST KEY=VALUE because REASON"),
+def _build_shorthand(name: str, keywords: tuple[str, ...], *, essential: bool = False) -> CommandSpec:
+    shorthand = SHORTHANDS[name]
+    return CommandSpec(
+        name=name,
+        word=CommandWord.PROPOSE,
+        group=HelpGroup.CHANGE,
+        label=shorthand.label,
+        example=shorthand.example,
+        arguments=_build_change_arguments(shorthand.action, f"{shorthand.usage} because REASON"),
+        keywords=keywords,
+        access=Access.POLICY_USER,
+        kind=JobKind.CHANGE,
+        terminal=name,
+        essential=essential,
+    )
+
+
+SET_COMMAND = _build_shorthand(
+    "set",
     keywords=(
         f"{SET} sysctl|kernel-parameter|kernel-setting|<key>",
         f"{SET} conntrack|backlog|accept-queue|listen-queue|listen-backlog",
@@ -27,19 +40,11 @@ SET_COMMAND = CommandSpec(
         "sysctl <assignment>",
         "set <host> !<topic>|<interface>",
     ),
-    access=Access.POLICY_USER,
-    kind=JobKind.CHANGE,
-    terminal="propose",
     essential=True,
 )
 
-PRUNE_COMMAND = CommandSpec(
-    name="prune",
-    word=CommandWord.PROPOSE,
-    group=HelpGroup.CHANGE,
-    label="Prune an IPVS real server",
-    example="prune lb-1 10.96.0.10:80 10.244.1.7:80 because INC-42",
-    arguments=_build_change_arguments("ipvs.prune", "HOST SERVICE SERVER because REASON"),
+PRUNE_COMMAND = _build_shorthand(
+    "prune",
     keywords=(
         "prune",
         f"{REMOVE} {REAL_SERVER}|{IPVS}|<endpoint>",
@@ -48,56 +53,29 @@ PRUNE_COMMAND = CommandSpec(
         # Without "on lb-1", the real server would be mistaken for the host to change.
         f"{REMOVE}|take from|out-of pool on <host> <two-ends> !look",
     ),
-    access=Access.POLICY_USER,
-    kind=JobKind.CHANGE,
-    terminal="propose",
 )
 
-DRAIN_COMMAND = CommandSpec(
-    name="drain",
-    word=CommandWord.PROPOSE,
-    group=HelpGroup.CHANGE,
-    label="Drain an IPVS real server",
-    example="drain lb-1 10.96.0.10:80 10.244.1.7:80 because CHG-42",
-    arguments=_build_change_arguments("ipvs.drain", "HOST SERVICE SERVER because REASON"),
+DRAIN_COMMAND = _build_shorthand(
+    "drain",
     keywords=(
         "drain",
         f"drain {REAL_SERVER}|{IPVS}|<endpoint>",
         f"{REMOVE}|take|pull from|out-of rotation !look",
     ),
-    access=Access.POLICY_USER,
-    kind=JobKind.CHANGE,
-    terminal="propose",
 )
 
-TIMEOUTS_COMMAND = CommandSpec(
-    name="timeouts",
-    word=CommandWord.PROPOSE,
-    group=HelpGroup.CHANGE,
-    label="Set IPVS timeouts",
-    example="timeouts lb-1 tcpfin=30 because INC-42",
-    arguments=_build_change_arguments("ipvs.timeouts", "HOST [TCP TCPFIN UDP] [tcpfin=30s ...] because REASON"),
+TIMEOUTS_COMMAND = _build_shorthand(
+    "timeouts",
     keywords=(f"{SET} timeout|tcpfin !<key>", f"{SET} timeout|tcpfin {IPVS}|tcp|udp|fin|fin-wait|fin_wait !<key>"),
-    access=Access.POLICY_USER,
-    kind=JobKind.CHANGE,
-    terminal="propose",
 )
 
-RESTART_COMMAND = CommandSpec(
-    name="restart",
-    word=CommandWord.PROPOSE,
-    group=HelpGroup.CHANGE,
-    label="Restart a service",
-    example="restart web-1 nginx because INC-42",
-    arguments=_build_change_arguments("service.restart", "HOST SERVICE because REASON"),
+RESTART_COMMAND = _build_shorthand(
+    "restart",
     keywords=(
         "restart",
         f"{RESTART} <host>|<unknown>|<name>|service|daemon|unit|systemctl !container|pod|{REAL_SERVER}",
         f"{RESTART} <host> <unknown>|<name> !container|pod|{REAL_SERVER}",
     ),
-    access=Access.POLICY_USER,
-    kind=JobKind.CHANGE,
-    terminal="propose",
 )
 
 SCRIPT_COMMAND = CommandSpec(

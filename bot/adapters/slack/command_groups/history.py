@@ -49,7 +49,7 @@ AUDIT_COMMAND = CommandSpec(
         "what|which did|has <unknown>|i change|changed|approve|approved|request|requested",
     ),
     access=Access.MEMBER,
-    terminal="audit list",
+    terminal="audit",
     reserved=True,
 )
 

@@ -32,7 +32,11 @@ SYNTAX: Mapping[str, Sequence[Phrase]] = {
         Phrase("<target>?", (*_ANYWHERE, "<unit:name>", "the <unit:word> service")),
     ),
     "script.run": (Phrase("<target> <script:word>", ("<param>",)), Phrase("<target>?", (*_ANYWHERE, "<script:word>"))),
-    "": (Phrase("<target> <action>", ("<param>",)), Phrase("<target>?", (*_ANYWHERE, "<action>"))),
+    "": (
+        Phrase("<target> <action>", ("<param>",)),
+        Phrase("<target>"),
+        Phrase("<target>?", (*_ANYWHERE, "<action>")),
+    ),
 }
 """The words between the command and "because", by action. The first phrase that matches applies."""
 _ROLLBACK = (

@@ -10,10 +10,11 @@ from bot.adapters.slack.grammar.reason import (
     has_limiting_word,
     is_plain_reason,
 )
-from bot.adapters.slack.grammar.slots import CHANGE_ID, TICKET, find_typed_target, is_prose
+from bot.adapters.slack.grammar.slots import TICKET, find_typed_target, is_prose
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.typed_names import AmbiguousCommand, TypedNames, UsageError, clean_word
 from bot.adapters.slack.typed_text import quote_reason, unquote_reason
+from bot.core.change.change import CHANGE_ID
 from bot.core.durations import parse_duration
 from bot.core.errors import RequestError
 from bot.core.faults import silence

@@ -13,6 +13,7 @@ from bot.adapters.slack.grammar.slots import TICKET
 from bot.adapters.slack.grammar.words import CONJUNCTION, can_end_list, find_clause_end, locate_words
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.typed_names import TypedNames, UnexpectedWord
+from bot.core.text import sanitize_text
 
 MAX_ASIDE_WORDS = 4
 MAX_SEARCHED_WORDS = 60
@@ -157,6 +158,7 @@ class _RequestFinder:
             raise UnexpectedWord("a value is missing")
         self._check_asides(candidate, values)
         self._check_next_clause(candidate, values)
+        self._check_numbers(candidate)
         before = _trim(self._quote(0, opening.start))
         asides = [_trim(self._quote(aside.start, aside.stop)) for aside in reading.asides]
         after = _trim(self._quote(reading.end, len(self._words)))
@@ -180,6 +182,14 @@ class _RequestFinder:
             is_doubtful = not _is_specific(values) or reason.is_predicate(text) or reason.is_condition(text)
             if is_doubtful and not self._is_parenthesis(aside.start):
                 raise self._explain_unexpected(candidate.opening.verb, aside.start)
+
+    def _check_numbers(self, candidate: _Candidate) -> None:
+        """A number that the command's own clause leaves over may belong to a value, as in "twenty four hours"."""
+        reading = candidate.reading
+        skipped = [index for aside in reading.asides if not self._is_parenthesis(aside.start) for index in aside]
+        for position in (*skipped, *range(reading.end, find_clause_end(self._words, reading.end))):
+            if reason.is_number(self._words[position].text):
+                raise UnexpectedWord(f'unexpected "{sanitize_text(self._words[position].text, 60)}"')
 
     def _check_next_clause(self, candidate: _Candidate, values: Values) -> None:
         """Raise UnexpectedWord if the words that follow the command may belong to it."""

@@ -52,7 +52,7 @@ class Opening:
 
 
 def list_openings(text: str, words: Sequence[Word], names: TypedNames) -> Iterator[Opening]:
-    """Each clause can start a command. People omit punctuation, so any word that can be an imperative does too."""
+    """Each clause can start a command. Within a clause, only "please" or a ticket can come before one."""
     verb = -1
     clause_start = 0
     for start, word in enumerate(words):
@@ -72,12 +72,10 @@ def list_openings(text: str, words: Sequence[Word], names: TypedNames) -> Iterat
 
 
 def _can_precede_imperative(words: Sequence[str], *, is_polite: bool) -> bool:
-    """Whether the start of a clause is a statement or a ticket, and not the subject or a negation of what follows."""
+    """Any other words could be a verb that reverses or cancels what follows, as in "hold off on"."""
     if not words or words[-1].lower() in _NOT_BEFORE_IMPERATIVE:
         return False
-    content_words = [word.lower() for word in words if word.lower() not in ("please", "pls", "plz")]
-    is_statement = len(content_words) > 1 and vocabulary.QUALIFIERS.isdisjoint(content_words)
-    return is_polite or is_statement or words[-1].startswith("#") or bool(TICKET.search(words[-1]))
+    return is_polite or all(word.startswith("#") or TICKET.search(word) for word in words)
 
 
 def is_place(word: str, names: TypedNames) -> bool:

@@ -411,7 +411,7 @@ PARAPHRASES: Sequence[Paraphrase] = (
         ],
         (*_ON, "with|and|for? <param>", "with|for <remark:address>"),
     ),
-    *_list(_request("propose", "route.add"), ["add|create? a? route to|for? <to:network>"], _ROUTE_PARTS),
+    *_list(_request("propose", "route.add"), ["add|create a? route to|for? <to:network>"], _ROUTE_PARTS),
     *_list(_request("propose", "route.add"), ["add|create a? default-route to=0.0.0.0/0"], _ROUTE_PARTS),
     *_list(_request("propose", "route.delete"), ["delete|remove the? route to|for? <to:network>"], _ON),
     *_list(

@@ -171,6 +171,13 @@ def is_argument(word: str, names: TypedNames) -> bool:
     return bool(is_value or find_typed_target(word, names))
 
 
+def is_number(word: str) -> bool:
+    """Whether a word is a bare number, a size or a duration, in digits or in words."""
+    text = clean_word(word).lower()
+    has_digits = re.fullmatch(r"[\d.,]+(?:[kmg]i?b?|x|%)?", text) or DURATION.fullmatch(text)
+    return bool(has_digits and not _HTTP_ERRORS.fullmatch(text)) or vocabulary.NUMERALS.issuperset(text.split("-"))
+
+
 def may_name_hosts(text: str) -> bool:
     """Whether text may say where a request applies, although it names no host of the inventory."""
     words = [clean_word(word) for word in text.split()]

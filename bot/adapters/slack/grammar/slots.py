@@ -7,6 +7,7 @@ from fnmatch import fnmatchcase
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.typed_changes import find_sysctl_key
 from bot.adapters.slack.typed_names import TypedNames, clean_word, looks_like_host
+from bot.core.change.change import CHANGE_ID
 from bot.core.hosts.endpoint import parse_service
 from bot.core.hosts.selector import ALL_HOSTS, is_glob
 
@@ -14,8 +15,6 @@ Slot = Callable[[Sequence[str], TypedNames], Iterator[tuple[int, str]]]
 """Yields each way to read a value from the first words: their number, and the value as a command spells it."""
 
 TICKET = re.compile(r"(?:[A-Z]{2,}|[Ii]nc|[Cc]hg)-?\d+|#\d+|P\d")
-CHANGE_ID = re.compile(r"c(?=.*\d)[0-9a-f]+|c[0-9a-f]{5,}")
-"""An ID or its prefix."""
 DURATION = re.compile(rf"(?:\d+(?:\.\d+)?(?:{vocabulary.TIME_UNIT}|ms))+", re.IGNORECASE)
 _NUMBER = re.compile(r"\d+|\d{1,3}(?:,\d{3})+")
 _IPV4 = r"\d+(?:\.\d+){3}"

@@ -7,6 +7,7 @@ from typing import Any
 
 import structlog
 
+from bot.adapters.slack.command import CommandWord
 from bot.adapters.slack.inbound.clicks import Click
 from bot.adapters.slack.inbound.inbox import BUSY_TEXT, STORE_DOWN_TEXT, Inbox, InboxFull, Job
 from bot.adapters.slack.outbound.api import SlackApi
@@ -78,8 +79,10 @@ async def dispatch_stored_job(api: SlackApi, inbox: Inbox, job: Job, store_resul
         inbox.enqueue(job)
         if job.kind != "say" and (ignored_words := job.body.get("command", {}).get("ignored")):
             origin, command = from_body(job.body)
+            # The ignored words may have asked for a change.
+            effect = "" if command.word is CommandWord.UNDO else " Nothing was changed."
             notice = short_answer(
-                f"Ignored: {', '.join(ignored_words)}.", f"I read that as: {command.to_text('').strip()}"
+                f"Ignored: {', '.join(ignored_words)}.{effect}", f"I read that as: {command.to_text('').strip()}"
             )
             await send_answer(api, origin, notice, key=f"ignored:{job.key}")
     elif isinstance(store_result, str) and job.kind != "home":

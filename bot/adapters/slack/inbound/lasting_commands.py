@@ -1,7 +1,6 @@
 """Lists the changes that are temporary or lost, and carries out the clicks on their buttons."""
 
 from bot.adapters.slack.command import Command
-from bot.adapters.slack.grammar.slots import CHANGE_ID
 from bot.adapters.slack.inbound.change_commands import ChangeCommands
 from bot.adapters.slack.outbound.reply_to import RequestOrigin
 from bot.adapters.slack.outbound.users import explain_unusable_channel
@@ -10,6 +9,7 @@ from bot.adapters.slack.views.answers import MAX_ROWS, list_changes, short_answe
 from bot.adapters.slack.views.blocks import Message
 from bot.adapters.slack.views.lasting import APPLY_AGAIN, DISMISS_LOSS, build_lasting_list
 from bot.core.change.applied_state import Persistence
+from bot.core.change.change import CHANGE_ID
 from bot.core.errors import RequestError
 from bot.core.status.change import change_status
 from bot.core.text import format_count

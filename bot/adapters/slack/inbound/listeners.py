@@ -290,7 +290,8 @@ class SlackListeners:
             target_suffix = f" on {command.target}" if command.target else ""
             spec = find_spec(command)
             action = None if spec.arguments.action else self.catalog.actions.get("".join(command.playbooks))
-            return [f"{action.title if action else spec.label}{target_suffix}…", command_text, OPEN_CHANGE_FORM]
+            label = spec.label if command.playbooks else "Request a change"
+            return [f"{action.title if action else label}{target_suffix}…", command_text, OPEN_CHANGE_FORM]
         if command.word is CommandWord.FORM:
             return ["Diagnose hosts…", command_text, answers.OPEN_FORM]
         if command.word is CommandWord.SHOW:

@@ -157,6 +157,7 @@ def collect_audit_filters(sentence: Sentence) -> list[str]:
         person = "me"
     if person:
         words += ["by", person]
+    words += sentence.values(Kind.TICKET)[:1]
     times = sentence.find(Kind.DURATION, Kind.TIME)
     if not times:
         times = [token for token in sentence.tokens if token.previous in ("since", "until")]

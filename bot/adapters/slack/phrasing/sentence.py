@@ -121,7 +121,7 @@ _TIME_PHRASES = (
     (re.compile(r"\b(?:last|past|next|this) (h)our\b|\b(?:last|past|this) (?:(d)ay|(w)eek)\b", re.I), r"1\1\2\3"),
 )
 _SPELLED_DURATION = re.compile(
-    rf"(?<![\w.:=-])(\d+|{'|'.join(_NUMBER_WORDS)}) ({vocabulary.TIME_UNIT})\b(?![-=])", re.IGNORECASE
+    rf"(?<![\w.:=-])(?<!ty )(\d+|{'|'.join(_NUMBER_WORDS)}) ({vocabulary.TIME_UNIT})\b(?![-=])", re.IGNORECASE
 )
 _ARTICLES = frozenset({"a", "an", "the"})
 _INFLECTION = re.compile(r".{4,}(?:ed|ing|ly)")

@@ -99,6 +99,11 @@ NUMBER_WORDS: Mapping[str, int] = {
     "ten": 10,
     "thirty": 30,
 }
+NUMERALS = _words("""
+    zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen
+    eighteen nineteen twenty thirty forty fifty sixty seventy eighty ninety hundred thousand million billion dozen half
+    quarter double triple twice
+""")
 INTERFACE = r"(?:eth|en[ops]|bond|br|wg|tun|vlan|docker|cni)\d[\w.]*"
 SILENCE_ID = r"s[0-9a-f]{6}"
 

@@ -34,6 +34,7 @@ from bot.adapters.slack.views.blocks import (
 from bot.adapters.slack.views.change_card import RUN_AGAIN
 from bot.adapters.slack.views.halt import halted_message
 from bot.adapters.slack.views.show_button import SHOW_ACTION_PREFIX
+from bot.adapters.slack.views.status import add_mark
 from bot.core.change.action_help import ActionHelp
 from bot.core.change.applied_state import Persistence
 from bot.core.change.approval import ChangeRecord
@@ -173,7 +174,7 @@ def history_message(
 ) -> Message:
     rows = [
         text_line(
-            text_run(f"{item.status.capitalize()}: ", bold=True),
+            text_run(f"{add_mark(item.status.capitalize())}: ", bold=True),
             text_run(f"{format_first_names(item.findings, 2) or 'nothing found'}. Requested by ", max_length=300),
             actor_mention(item.actor),
             text_run(" at "),
@@ -271,7 +272,7 @@ def _change_line(
     record: ChangeRecord, related: Records, now: datetime, persistence: Mapping[str, Persistence]
 ) -> Element:
     label = label_with_persistence(change_status(record, related, now), persistence)
-    headline = f"{describe_change_hosts(record.change)}: {label}"
+    headline = f"{describe_change_hosts(record.change)}: {add_mark(label)}"
     return text_line(
         text_run(shorten_heading(headline, record.change.host), bold=True),
         text_run(f" ({label_steps(record.change)}). ", max_length=200),

@@ -25,6 +25,7 @@ from bot.adapters.slack.views.card_context import CardContext
 from bot.adapters.slack.views.card_progress import format_voters
 from bot.adapters.slack.views.change_details import TEXT_LIMIT
 from bot.adapters.slack.views.change_summary import labeled_host_lines
+from bot.adapters.slack.views.status import AWAITING_APPROVAL
 from bot.core.change.approval import ChangeRecord, explain_lost_approval
 from bot.core.change.approvers import Approver
 from bot.core.change.change import Change, list_expected_steps
@@ -82,7 +83,7 @@ def _approver_line(record: ChangeRecord, context: CardContext) -> Iterator[Eleme
         yield text_run(f"Approved by {format_voters(record)}. ", bold=True)
     approvers = context.approvers or tuple(Approver(group) for group in record.groups)
     noun = "more approval" if record.votes else "approval"
-    yield text_run(f"Needs {format_count(missing_approvals, noun)}")
+    yield text_run(f"{AWAITING_APPROVAL} Needs {format_count(missing_approvals, noun)}")
     mentions = [mention_element(approver.name, approver.slack_id) for approver in approvers]
     if approvers:
         yield text_run(" from ")

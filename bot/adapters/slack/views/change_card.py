@@ -32,8 +32,9 @@ from bot.adapters.slack.views.card_context import CardContext
 from bot.adapters.slack.views.card_progress import describe_phase, find_card_phase, format_voters
 from bot.adapters.slack.views.change_details import TEXT_LIMIT, build_change_details
 from bot.adapters.slack.views.lasting import list_lasting_buttons
+from bot.adapters.slack.views.status import FIXED
 from bot.blockkit import TEXT_BUDGET, find_violations, text_length
-from bot.core.change.approval import ChangeRecord, ChangeState
+from bot.core.change.approval import ChangeRecord
 from bot.core.change.change import Change
 from bot.core.change.sequence import overall_risk
 from bot.core.change.wording import (
@@ -45,7 +46,8 @@ from bot.core.change.wording import (
     label_steps,
     list_request_params,
 )
-from bot.core.status.change import NOT_STARTED, ChangeStatus, Phase, find_phase, list_applied_records
+from bot.core.status.change import NOT_STARTED, Phase, find_phase, list_applied_records
+from bot.core.status.rollback import can_roll_back, list_revertible_hosts
 from bot.core.text import format_count, sanitize_text
 
 APPROVE = "change.approve"
@@ -80,18 +82,7 @@ def available_buttons(record: ChangeRecord, now: datetime, halted: str = "") -> 
     phase = find_phase(record, now)
     if phase in NOT_STARTED:
         return CardButtons(approve=phase is Phase.PENDING and not halted, deny=True)
-    is_applied = record.state is ChangeState.DONE and phase not in (Phase.RUNNING_NEXT_STEP, Phase.ROLLED_BACK)
-    return CardButtons(revert=is_applied and bool(describe_undo(record.change)) and not record.change.rollback_refusal)
-
-
-def list_revertible_hosts(status: ChangeStatus, now: datetime) -> tuple[str, ...]:
-    """The hosts for which a rollback is offered. A rollout keeps the offer after its first host was rolled back."""
-    change = status.record.change
-    if status.loss and not status.hosts and not change.with_.get("persist"):  # only a file would be left to remove
-        return ()
-    if not status.hosts:
-        return (change.host,) if available_buttons(status.record, now).revert else ()
-    return status.changed_hosts if describe_undo(change) and not change.rollback_refusal else ()
+    return CardButtons(revert=can_roll_back(record, now))
 
 
 def build_change_card(record: ChangeRecord, token: str, now: datetime | CardContext) -> Message:
@@ -148,7 +139,8 @@ def _build_progress_card(record: ChangeRecord, token: str, context: CardContext)
         buttons += list_lasting_buttons(record.change.id, list_applied_records(record, context.related))
     row = actions_block(*buttons)
     body = [rich_text_block(*lines)] if lines else []
-    return Message(text, (header_block(phase_text.head), *body, row, *rerun_blocks, *footer))
+    head = f"{FIXED} {phase_text.head}" if context.status(record).phase is Phase.FIXED else phase_text.head
+    return Message(text, (header_block(head), *body, row, *rerun_blocks, *footer))
 
 
 def _build_footer(record: ChangeRecord, *, brief: bool) -> Block:

@@ -19,8 +19,9 @@ from bot.adapters.slack.views.blocks import (
     text_link,
     text_run,
 )
+from bot.adapters.slack.views.status import add_mark
 from bot.core.audit.hash_chain import HEAD_DOMAIN, ChainHead
-from bot.core.change.audit_rows import AuditActivity, AuditRow
+from bot.core.change.audit_rows import AuditActivity, AuditRow, describe_participants
 from bot.core.text import format_count, sanitize_text
 
 ROLL_BACK = "change.roll-back"
@@ -49,7 +50,8 @@ def build_change_list(
             link = [text_run(" · "), text_link(links[row.id], "View request")]
         else:
             link = []
-        blocks.append(rich_text_block(text_line(clock_time(row.time, now), *_describe_row(row), *link)))
+        reason = [text_run(f" · “{sanitize_text(row.reason, 400)}”", max_length=410)] if row.reason else []
+        blocks.append(rich_text_block(text_line(clock_time(row.time, now), *_describe_row(row), *reason, *link)))
         if row.id in partial_ids:
             label = sanitize_text(f"Roll back only {partial_target}", 75)
             # Slack rejects two buttons with the same action in one block.
@@ -85,12 +87,10 @@ def build_checkpoint_message(head: ChainHead, activity: AuditActivity) -> Messag
 
 
 def _describe_row(row: AuditRow) -> list[Element]:
-    names_by_verb = {"requested": row.requested_by, "approved": row.approved_by, "denied": row.denied_by}
-    participants = ", ".join(f"{verb} by {name}" for verb, name in names_by_verb.items() if name)
     return [
         text_run(" "),
         text_run(row.host, code=True, max_length=80),
         text_run(f" {row.change}", max_length=200),
-        text_run(f" · {participants} · ", max_length=200),
-        text_run(row.outcome, bold=True, max_length=200),
+        text_run(f" · {describe_participants(row)} · ", max_length=200),
+        text_run(add_mark(row.outcome), bold=True, max_length=200),
     ]

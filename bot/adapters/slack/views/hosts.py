@@ -19,6 +19,7 @@ from bot.adapters.slack.views.blocks import (
 )
 from bot.adapters.slack.views.change_card import RUN_AGAIN
 from bot.adapters.slack.views.forms.fields import build_menu, build_options
+from bot.adapters.slack.views.status import add_mark
 from bot.core.durations import MINUTE
 from bot.core.hosts.host import Host, Inventory
 from bot.core.report.report import Status
@@ -101,7 +102,7 @@ def _host_lines(hosts: Sequence[Host], states: Mapping[str, HostState], now: dat
         hosts_by_state.setdefault(group_key, []).append(host.name)
     for names in hosts_by_state.values():
         state = min((states[name] for name in names if name in states), key=lambda state: state.at, default=None)
-        label = _STATUS_LABELS[state.status if state else None]
+        label = add_mark(_STATUS_LABELS[state.status if state else None])
         if state is not None:
             fault_suffix = (
                 f" ({_lowercase_first(state.fault)})" if state.fault and state.status is not Status.OK else ""

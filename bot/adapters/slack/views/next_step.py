@@ -1,11 +1,12 @@
 """Describes the next step for a finding, based on the state of its fix. No I/O."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property
 
 from bot.adapters.slack.views.blocks import end_sentence
+from bot.adapters.slack.views.status import AWAITING_APPROVAL
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.policy import describe_quorum
 from bot.core.change.wording import describe_persistence, describe_result, describe_steps, label_steps
@@ -92,6 +93,10 @@ class NextStep:
     card: str = ""
     persistence_note: str = ""
     resolving_change_id: str = ""
+    awaits_approval: bool = False
+
+    def marked(self, text: str) -> str:
+        return f"{AWAITING_APPROVAL} {text}" if self.awaits_approval else text
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,7 +126,7 @@ _STAGE_TEXTS: Mapping[FixStage, _StageText] = {
         "The problem is back. ", "The fix did not hold: {fix}. Diagnose again.", "The problem is back."
     ),
     FixStage.NOT_IN_EFFECT: _StageText(
-        "", "Lost: {fix}. See its card in the thread.", "The fix is lost.", heading="the fix is no longer in effect"
+        "", "Lost: {fix}. See its card.", "The fix is lost.", heading="the fix is no longer in effect"
     ),
     FixStage.EFFECT_UNKNOWN: _StageText(
         "The fix is applied. ", "Its effect is unknown: diagnose again.", "The fix's effect is unknown."
@@ -185,11 +190,13 @@ def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep
         count = len(pending_steps) or len(cause.fixes)
         other_card_url = next((fix.card for fix in cause.fixes if fix.card), "")
         text = "need approval, some of them in another thread." if other_card_url else "need approval (see thread)."
-        return NextStep(f"{count} fixes ", text, f"{count} fixes need approval.", card=other_card_url)
+        return NextStep(
+            f"{count} fixes ", text, f"{count} fixes need approval.", card=other_card_url, awaits_approval=True
+        )
     if unresolved_steps:
         step = min(unresolved_steps, key=lambda progress: _STAGES_BY_URGENCY.index(progress.stage))
         if step.stage is FixStage.AWAITING_APPROVAL:
-            return _ask_for_approval(cause, step, since.approvers)
+            return replace(_ask_for_approval(cause, step, since.approvers), awaits_approval=True)
         rollback = since.records.get(step.record.reverted_by or "")
         return _describe_stage(step, rollback, unchecked=FindingState.ROLLED_BACK in states)
     has_recurred = FindingState.RECURRED in states
@@ -201,7 +208,7 @@ def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep
         else:
             summary = f"Fixed in {resolved_count} of {len(cause.places)} places."
         return NextStep(f"{summary} ", "Diagnose again for the current state.", summary)
-    return _offer_fix(cause.fixes[0]) if cause.fixes else _describe_manual_fix(cause)
+    return replace(_offer_fix(cause.fixes[0]), awaits_approval=True) if cause.fixes else _describe_manual_fix(cause)
 
 
 def find_resolved_keys(cause: VerdictCause, since: EventsSinceDiagnosis) -> frozenset[FindingRef]:
@@ -277,7 +284,7 @@ def _ask_for_approval(cause: VerdictCause, step: FixProgress, approvers: Mapping
         text = f"Next: {fix.title}. It {_describe_pending_approval(fix, claimed_by)}"
         return NextStep(lead, text, f"Step {completed_count + 1} needs approval.", card=card_url)
     offered_fix = next((offered_fix for offered_fix in cause.fixes if offered_fix.change == fix.change), fix)
-    return _offer_fix(offered_fix.model_copy(update={"approval": approver_text}), claimed_by)
+    return _offer_fix(offered_fix.model_copy(update={"approval": approver_text, "card": card_url}), claimed_by)
 
 
 def _describe_stage(step: FixProgress, rollback: ChangeRecord | None, *, unchecked: bool) -> NextStep:

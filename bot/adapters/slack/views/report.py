@@ -28,6 +28,7 @@ from bot.adapters.slack.views.requester import build_requester_line
 from bot.adapters.slack.views.show_button import build_show_button
 from bot.adapters.slack.views.steps import build_step_blocks
 from bot.adapters.slack.views.verdict import (
+    MAX_CAUSES,
     build_incomplete_blocks,
     early_verdict_message,
     format_heading,
@@ -35,7 +36,7 @@ from bot.adapters.slack.views.verdict import (
     unknown_block,
 )
 from bot.adapters.slack.views.watch import watch_progress_message
-from bot.core.report.coverage import describe_subjects, is_healthy, suggest_trace
+from bot.core.report.coverage import describe_subjects, is_healthy, list_measurements, suggest_trace
 from bot.core.report.order import list_top_leads, list_unread_lead_sources
 from bot.core.report.report import Finding, Report
 from bot.core.report.request import RunProgress
@@ -108,18 +109,26 @@ def failure_message(command: str, requester: str, reason: str) -> Message:
 
 
 def superseded_message(verdict: Verdict, newer: str, footer: Sequence[Block] = ()) -> Message:
-    """The single line that replaces a result which a newer one repeats. `newer` is the URL of that message."""
+    """The link that replaces a result which a newer one repeats. `newer` is the URL of that message."""
     hosts = [host for cause in verdict.causes for host in cause.hosts] or _unknown_hosts(verdict)
     text = f"{name_hosts(hosts or sorted({host for host, _ in verdict.places}))}: diagnosed again."
     line = bold_line(f"{text} ", text_link(newer, "See the latest result"))
     buttons = [part for block in footer if block["type"] == "actions" for part in block["elements"]]
     evidence_buttons = [button for button in buttons if button["action_id"] == SHOW_EVIDENCE]
     button_blocks = (actions_block(*evidence_buttons),) if evidence_buttons else ()
-    return Message(notification_text(text, "See the latest result."), (rich_text_block(line), *button_blocks))
+    # The cards in its thread would otherwise lose their explanation.
+    causes = [
+        text_line(text_run(f"Found at the time: {cause.short or cause.harm}", max_length=400))
+        for cause in verdict.causes[:MAX_CAUSES]
+        if any(not fix.card for fix in cause.fixes)
+    ]
+    return Message(notification_text(text, "See the latest result."), (rich_text_block(line, *causes), *button_blocks))
 
 
 def build_guidance(report: Report, slash_command: str) -> Iterator[Block]:
     """The leads of a run. A healthy result also says what it covered, and how to trace a connection."""
+    if measurements := list_measurements(report):
+        yield rich_text_block(*map(text_line, measurements))
     if is_healthy(report) and (subjects := describe_subjects(report)):
         yield context_block(subjects)
     only_host = report.hosts[0].host if len(report.hosts) == 1 else ""

@@ -18,6 +18,7 @@ from bot.adapters.slack.views.blocks import (
     text_line,
     text_run,
 )
+from bot.adapters.slack.views.status import MARK_BY_SYMBOL
 from bot.core.text import format_count, sanitize_text
 from bot.core.timeline.events import TimelineEvent
 from bot.core.timeline.summary import select_key_events
@@ -77,7 +78,7 @@ def _name_hosts(timeline: Timeline) -> str:
 def _event_line(event: TimelineEvent, timeline: Timeline) -> Element:
     mark = event_symbol(event)
     content = _text_runs(format_event(replace(event, text=event.brief or event.text)), timeline, bold=bool(mark))
-    separator = f" {mark} " if mark else " "
+    separator = f" {MARK_BY_SYMBOL.get(mark, mark)} " if mark else " "
     return text_line(_local_time(event.at, timeline), separator, *content)
 
 

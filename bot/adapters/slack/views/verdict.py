@@ -19,6 +19,7 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.adapters.slack.views.next_step import EventsSinceDiagnosis, NextStep, find_next_step, find_resolved_keys
+from bot.adapters.slack.views.status import FIXED, add_mark
 from bot.adapters.slack.views.steps import build_step_blocks
 from bot.core.report.coverage import describe_all_clear
 from bot.core.report.report import OpenFinding, Severity
@@ -142,7 +143,7 @@ def _open_blocks(
     for label, section_causes in groupby(other_causes, key=lambda pair: _name_section(pair[0])):
         blocks.append(_cause_list(label, list(section_causes), verdict.hosts > 1))
     if resolved_causes:
-        blocks.append(_cause_list("Fixed", resolved_causes, verdict.hosts > 1))
+        blocks.append(_cause_list(add_mark("Fixed"), resolved_causes, verdict.hosts > 1))
     overflow_note = [f"{format_count(len(other_causes), 'more finding')}."] if other_causes else []
     if cause.known:
         update = _name_first_update(other_causes, resolved_causes) or verdict.heading
@@ -205,19 +206,22 @@ def _resolved_blocks(resolved_causes: Sequence[_CauseStep], open_count: int) -> 
     lines = [text_line(text_run(step.text))] if step.text else []
     if not (step.text and cause.relief):
         lines.insert(0, bold_line("Resolved: ", text_run(f"{cause.harm}.")))
-    if step.persistence_note:
+    card_url = next((fix.card for fix in cause.fixes if fix.card), "")
+    if step.persistence_note and card_url:
+        lines.append(bold_line("Not persistent: ", text_link(card_url, "its card"), " says how to make it permanent."))
+    elif step.persistence_note:
         lines.append(bold_line("Not persistent: ", "see the thread for how to make it permanent."))
     blocks = [rich_text_block(*lines)]
     if other_causes:
         blocks.append(_cause_list("Also resolved", other_causes, show_hosts=True))
     brief = _format_still_open_count(open_count) if open_count else step.brief
-    return headline, notification_text(f"{headline}.", brief), blocks
+    return f"{name_hosts(cause.hosts)}: {FIXED} {outcome}", notification_text(f"{headline}.", brief), blocks
 
 
 def _still_open_blocks(open_findings: Sequence[OpenFinding], *, show_hosts: bool) -> Iterator[Block]:
     for finding in open_findings[:MAX_STILL_OPEN]:
         host_prefix = f"{finding.host}, " if show_hosts else ""
-        sentence = text_run(f": {host_prefix}{finding.harm} ({finding.severity}).", max_length=300)
+        sentence = text_run(f": {host_prefix}{finding.harm} ({add_mark(finding.severity)}).", max_length=300)
         yield rich_text_block(bold_line("Still open", " from ", local_time(finding.since), sentence))
     if len(open_findings) > MAX_STILL_OPEN:
         yield rich_text_block(text_line(f"and {len(open_findings) - MAX_STILL_OPEN} more"))
@@ -307,7 +311,7 @@ def _fix_blocks(cause: VerdictCause, step: NextStep, *, in_thread: bool) -> Iter
     """The fix, or the manual steps, which are never truncated. `in_thread`: the steps are in the thread."""
     if step.lead:
         card_link = [text_run(" "), text_link(step.card, "View request")] if step.card else []
-        yield rich_text_block(text_line(text_run(step.lead, bold=True), text_run(step.text), *card_link))
+        yield rich_text_block(text_line(text_run(step.marked(step.lead), bold=True), text_run(step.text), *card_link))
     if step.manual and cause.by_hand:
         if in_thread:
             yield rich_text_block(bold_line("Next steps", ": see the thread."))
@@ -331,7 +335,7 @@ def _cause_list(title: str, pairs: Sequence[_CauseStep], show_hosts: bool) -> Bl
             if cause.news:
                 brief = f" {_end_sentence(_label(cause).removeprefix(title))}"
             if step.brief:
-                brief += f" {step.brief}"
+                brief += f" {step.marked(step.brief)}"
         names = shorten_heading(name_hosts(cause.hosts), *cause.hosts) if show_hosts else ""
         card_link = [text_run(" "), text_link(step.card, "View request")] if step.card else []
         subject = [text_run(f"{names}: ", bold=True)] if names else []
@@ -413,7 +417,7 @@ def name_hosts(hosts: Iterable[str], limit: int = 3) -> str:
 
 def _label(cause: VerdictCause) -> str:
     word = SEVERITY_WORDS[cause.severity]
-    return f"{cause.news}, {word.lower()}" if cause.news else word
+    return f"{cause.news}, {add_mark(word.lower())}" if cause.news else add_mark(word)
 
 
 def _end_sentence(text: str) -> str:

@@ -15,7 +15,10 @@ text: |
   LoadState=not-found
   ActiveState=inactive
   SubState=dead
+  UnitFiles=nginx.service systemd-resolved.service
 facts:
+  unloaded: [nginx.service]
+  started_at_boot: [systemd-resolved.service]
   units.0.name: systemd-resolved.service
   units.0.state: failed
   units.0.last_exit: status 203

@@ -1,0 +1,23 @@
+"""Decides for which changes and hosts a rollback is offered."""
+
+from datetime import datetime
+
+from bot.core.change.approval import ChangeRecord, ChangeState
+from bot.core.change.wording import describe_undo
+from bot.core.status.change import ChangeStatus, Phase, find_phase
+
+
+def can_roll_back(record: ChangeRecord, now: datetime) -> bool:
+    phase = find_phase(record, now)
+    is_applied = record.state is ChangeState.DONE and phase not in (Phase.RUNNING_NEXT_STEP, Phase.ROLLED_BACK)
+    return is_applied and bool(describe_undo(record.change)) and not record.change.rollback_refusal
+
+
+def list_revertible_hosts(status: ChangeStatus, now: datetime) -> tuple[str, ...]:
+    """The hosts for which a rollback is offered. A rollout keeps the offer after its first host was rolled back."""
+    change = status.record.change
+    if status.loss and not status.hosts and not change.with_.get("persist"):  # only a file would be left to remove
+        return ()
+    if not status.hosts:
+        return (change.host,) if can_roll_back(status.record, now) else ()
+    return status.changed_hosts if describe_undo(change) and not change.rollback_refusal else ()

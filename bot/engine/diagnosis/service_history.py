@@ -1,0 +1,55 @@
+"""Compares a host's listeners with those of earlier visits, and finds the services that have stopped."""
+
+from dataclasses import replace
+
+from bot.core.hosts.host import Host
+from bot.core.visit.snapshot import Snapshot
+from bot.engine.diagnosis.traffic_history import VariantReader, run_variant
+from bot.probes import unit_states
+from bot.probes._listings import queues
+from bot.probes.failing_flows import PROBE
+from bot.probes.failing_flows.facts import FailingFlowsFacts, StoppedService
+from bot.probes.failing_flows.services import ServiceMemory, is_available, judge_service
+from bot.probes.listen_queues import ListenFacts
+from bot.probes.units import UnitsFacts
+
+MEMORY_KEY = "services"
+
+
+async def compare_services(reader: VariantReader, host: Host, snapshot: Snapshot) -> Snapshot:
+    """Return the snapshot with its stopped services, and with the memory to store."""
+    comparison = snapshot.comparison
+    if comparison is None or PROBE.name not in snapshot.outcomes:
+        return snapshot
+    earlier_visits = [totals for totals in comparison.stored if MEMORY_KEY in totals.memory]
+    previous = max(earlier_visits, key=lambda totals: totals.taken, default=None)
+    memory = ServiceMemory.model_validate(previous.memory[MEMORY_KEY] if previous else {})
+    sockets, units = snapshot.facts("listen_queues"), snapshot.facts("units")
+    stopped: list[StoppedService] | None = None if memory.ports_by_unit else []
+    if isinstance(sockets, ListenFacts) and isinstance(units, UnitsFacts):
+        listeners = [listener for listener in sockets.listeners if listener.netns_label == "host"]
+        ports = {listener.port for listener in listeners}
+        now = snapshot.taken.timestamp()
+        if comparison.sweep and units.of_pid and memory.needs_owners(ports, now):  # nobody is waiting for a sweep
+            listing = await run_variant(reader, host, queues.PROBE)
+            known_listing = listing if isinstance(listing, queues.QueueListing) else None
+            memory = memory.add_owners(known_listing, listeners[0].netns, units, now)
+        suspects = [name for name in memory.list_missing(ports) if not is_available(name, units)]
+        seconds = now - previous.taken.timestamp() if previous else 0.0
+        stopped = await _read_stopped(reader, host, suspects, memory, seconds) if suspects else []
+        memory = memory.advance(ports, suspects if stopped is None else [service.unit for service in stopped])
+    facts = snapshot.facts(PROBE.name)
+    if isinstance(facts, FailingFlowsFacts) and stopped != []:
+        facts = facts.model_copy(update={"stopped_services": stopped})
+        snapshot = replace(snapshot, outcomes={**snapshot.outcomes, PROBE.name: (facts,)})
+    stored = {**comparison.memory, MEMORY_KEY: memory.model_dump(mode="json")}
+    return replace(snapshot, comparison=replace(comparison, memory=stored))
+
+
+async def _read_stopped(
+    reader: VariantReader, host: Host, names: list[str], memory: ServiceMemory, seconds: float
+) -> list[StoppedService] | None:
+    states = await run_variant(reader, host, unit_states.PROBE)
+    if not isinstance(states, unit_states.UnitStatesFacts):
+        return None
+    return [service for name in names if (service := judge_service(name, memory, states, seconds))]

@@ -1,0 +1,14 @@
+about: nginx has been stopped for a while, and the shop may be in a deploy.
+facts:
+  units: {}
+  netns: {namespaces: {"1": {id: "1", label: host, host: true, pid: 1}}}
+  sysctl_net: {}
+  failing_flows:
+    stopped_services:
+      - {unit: nginx.service, program: nginx, ports: [80, 443], state: was stopped, confirmed: true}
+      - {unit: shop.service, program: shop, ports: [8000], state: was stopped, confirmed: false}
+expect:
+  status: critical
+  findings:
+    - {id: service-down, severity: critical, summary: "nginx.service was stopped, and nothing is listening on :80"}
+    - {id: service-down, severity: info, summary: shop.service}

@@ -1,0 +1,38 @@
+# Servers that are gone, whether or not a client is trying to reach them.
+findings:
+  - id: service-down
+    title: Service is down
+    keywords: [dead service, lost listener]
+    protocol: tcp
+    each: failing_flows.stopped_services
+    as: s
+    when: s.ports.size() > 0
+    severity: {critical: s.confirmed, else: info}
+    scope: {netns: host_netns(), program: s.program, port: "s.ports[0]"}
+    summary: "{s.unit} {s.state}, and nothing is listening on :{s.ports[0]}"
+    impact: "{s.unit} is no longer listening on :{s.ports[0]}"
+    resolved: "{s.unit} is no longer reported as down"
+    cause: "{s.unit} {s.state}, although it is enabled."
+    explanation: >-
+      Earlier sweeps saw this service listening. It is enabled to start at boot, but it has no process now, and no other
+      service has taken over its ports.
+    evidence:
+      ports: {value: s.ports, label: Earlier ports}
+      state: {value: s.state, label: State}
+    inspect:
+      - run: ss -ltnp sport = :{s.ports[0]}
+    manual_steps:
+      - text: Check why it stopped
+        command: show services {s.unit}
+        run: systemctl status {s.unit}
+      - text: To start it, request `restart {host.name} {s.unit}`. If it is retired, disable it
+    notes:
+      - A port counts once two consecutive visits have seen it, and the second was a sweep.
+      - >-
+        A service that has been down for less than two minutes, and was up in the previous visit, is reported at info
+        severity, because it may be in a deploy.
+      - >-
+        Disabled, transient and socket-activated units, containers, UDP servers and services that are still running are
+        not reported. Use `expect` in the inventory for those.
+    sources:
+      - systemctl(1)
