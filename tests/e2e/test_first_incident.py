@@ -16,6 +16,7 @@ pytestmark = pytest.mark.needs("fleet", "useradd")
 START_NGINX = """
 ip link add eth0 up type veth peer name eth1; ip link set eth1 up; ip address add 10.0.0.1/24 dev eth0
 echo '127.0.0.1 web-1' >>/etc/hosts
+rm -f /etc/resolv.conf; touch /etc/resolv.conf
 mkdir /var/log/nginx /home/bot
 echo 'pid /run/nginx.pid; worker_rlimit_nofile 8192; events { worker_connections 4096; }
   http { access_log off; server { listen 8080 backlog=4096; return 200 ok; } }' >/etc/nginx/nginx.conf
@@ -72,7 +73,12 @@ def test_the_first_approver_cures_nginx_from_a_scheduled_sweep(installed_python)
         try:
             card = wait_until(lambda: find_message(f"'{APPROVE}'", "somaxconn"), "the sweep's card", 240, every=1)
             run(f"echo click alice {card['ts']} {APPROVE} >typed")
-            wait_until(lambda: find_message("✅ fixed"), "the result", 180, every=1)
+            wait_until(lambda: find_message("The problem is fixed"), "the result", 180, every=1)
         finally:
             print(run("cat errors.log"), *(message["text"] for message in json.loads(run("cat messages.json"))))
         assert set(users.measure(5).outcomes) == {"ok"}
+
+        run("netdiag set web-1 tcp_max_syn_backlog=9999 tcp_tw_reuse=1 because INC-42")
+        (row,) = json.loads(run("netdiag audit INC-42 --format json 2>/dev/null"))
+        assert ("9999" in row["change"], "tcp_tw_reuse" in row["change"], row["reason"]) == (True, True, "INC-42")
+        assert "4096 → 128" in run("netdiag rollback web-1")
