@@ -108,7 +108,7 @@ def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
         summary=f"restart {unit.name}" + (f" (main process {unit.main_pid})" if unit.main_pid else ""),
         title=f"restart {strip_service_suffix(unit.name)}",
         done=f"{unit.name} restarted",
-        does="It starts with new processes and sockets, and may briefly refuse connections.",
+        does="The service starts with new processes and sockets, and may briefly refuse connections.",
         impact=_IMPACT,
     )
     adapted_plan = _adapt_to_service(restart_plan, unit)

@@ -274,9 +274,11 @@ def _check_old_value(key: str, namespace: Namespace, old: str | None) -> str | R
 def _read_known_key(key: str, namespace: Namespace, values: SysctlFacts, snapshot: Snapshot) -> str | Refused:
     old = _find_current_value(snapshot, namespace.id, key)
     if old is None:
+        # Only an interface can be misspelled, because the key has a safe range.
+        suggestion = suggest_name(key, values.namespaces.get(namespace.id, {})) if find_interface(key) else ""
         return Refused(
             f"{key} was not read {describe_namespace(namespace.label)}: the network namespace does not have it, or"
-            f" netdiag does not read it{suggest_name(key, values.namespaces.get(namespace.id, {}))}"
+            f" netdiag does not read it{suggestion}"
         )
     return old
 

@@ -25,7 +25,7 @@ findings:
       - text: Check why it stopped
         command: show services {s.unit}
         run: systemctl status {s.unit}
-      - text: To start it, request `restart {host.name} {s.unit}`. If it is retired, disable it
+      - text: To start it, request `restart {host.name} {s.unit} because REASON`. If it is retired, disable it
     notes:
       - A port counts once two consecutive visits have seen it, and the second was a sweep.
       - >-

@@ -22,6 +22,12 @@ from tests.shells import EACH_SYSTEM
 
 ACTIONS = actions.catalog()
 PROBES = probes.catalog()
+PRINT_CHANGE = r"""main() { printf '%s\0%s' "$CHANGE" "$gate_settings$gate_other_functions"; }"""
+DRY_RUN = {
+    "change": "",
+    "visit": "now() { :; }; run_visit() { export -p; }",
+    **dict.fromkeys(("precheck", "apply", "confirm", "inquire"), PRINT_CHANGE),
+}
 KEY = "net.core.somaxconn"
 NONCE = "n" * 32
 LIMITS = ("allow read", f"allow sysctl.set host {KEY} 1024..65535", "allow service.reload host nginx.service")

@@ -129,7 +129,7 @@ def list_changes(
         terminal.print_line(f"no {' or '.join(wanted)} changes")
         return
     if not records:
-        terminal.print_line("no changes; `netdiag diagnose TARGET` proposes fixes for what it finds")
+        terminal.print_line(f"no changes{' are pending' if waiting else ''}; `netdiag diagnose TARGET` proposes fixes")
         return
     terminal.stdout().print(
         view.render_changes(records, policy, now, terminal.today(), related_records, persistence=persistence)
@@ -420,6 +420,7 @@ def _report_result(
         if record.change.reverts:
             out.print(Group(*view.rollback_scope_lines(record)))
         if record.state is ChangeState.PENDING and not refusal:
+            out.print(indent_lines(Text(sanitize_text(f"{record.change.host}: {label_steps(record.change)}", 600))))
             approval_note = f"needs {record.approval}, {len(record.votes)} so far"
             out.print(Text(f"  {approval_note}: netdiag approve {record.change.id}"))
         if is_in_progress(record):

@@ -277,7 +277,7 @@ def find_eligible_voter(policy: Policy, groups: Sequence[str], account: AccountS
         return PolicyDenial(f"{key} may not approve or deny: {account.ineligible_reason}")
     name = find_person(policy, account.actor)
     if name is None:
-        return PolicyDenial(f"{key} is not in the access policy: add the id to a person under `people` in policy.yaml")
+        return PolicyDenial(_explain_unlisted(policy, account.actor))
     defined_groups = [policy.groups[group] for group in groups if group in policy.groups]
     if any(name in group.people or group.slack_usergroup in account.usergroups for group in defined_groups):
         return name
@@ -338,7 +338,14 @@ def explain_request_denial(policy: Policy, account: AccountStatus) -> str | None
         return None
     if not policy.people:
         return policy.empty_reason or NO_POLICY
-    return f"{key} is not in the access policy: add the id to a person under `people` in policy.yaml"
+    return _explain_unlisted(policy, account.actor)
+
+
+def _explain_unlisted(policy: Policy, actor: Actor) -> str:
+    has_slack_user = any(key.startswith("slack:") for keys in policy.people.values() for key in keys)
+    if actor.kind == "slack" and not has_slack_user:
+        return f"this Slack is read-only: {actor.key} is not in the access policy, and neither is any other Slack user"
+    return f"{actor.key} is not in the access policy: add the id to a person under `people` in policy.yaml"
 
 
 def format_approvers(policy: Policy, groups: Sequence[str], without: Collection[str] = ()) -> str:

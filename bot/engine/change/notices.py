@@ -175,9 +175,8 @@ class NoticeService:
         new_state = state.model_copy(update=update)
         if not await self._replace_state(record, state, new_state):
             return await self.state(record.change.id)
-        log.info(
-            "notices.told", change=record.change.id, step=str(step), people=[approver.name for approver in recipients]
-        )
+        notified = [notice.name for notice in notices if not notice.quiet]
+        log.info("notices.told", change=record.change.id, step=str(step), people=notified)
         return new_state
 
     async def _claim_quota(

@@ -185,7 +185,7 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
         until_restart=undo.until_restart,
         does=undo.does or f"Restores the state before change {change.id}.",
         impact=undo.impact,
-        not_fixed=undo.not_fixed or "the problem that it fixed may return",
+        not_fixed=undo.not_fixed or "any problem that it fixed may return",
         takes=plan.takes,
         step_limit=plan.step_limit,
         replan=undo.replan,

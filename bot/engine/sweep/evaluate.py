@@ -237,7 +237,7 @@ class RunEvaluator:
         return report.model_copy(update={"hosts": tuple(hosts)})
 
     async def _find_starter(self, sweep_run: SweepRun) -> Actor | None:
-        """Whoever started the run manually. None if the policy makes the sweep's owner the requester of every run."""
+        """The user who started the run. None if the policy makes the sweep's owner the requester of every run."""
         with suppress(ConfigError):  # each proposal reports it
             if not self.change_service.policy.policy().owner_approval:
                 return None

@@ -101,7 +101,7 @@ async def test_approve_and_revert_commands_neither_visit_a_host_nor_vote(work: W
 async def test_an_unknown_verb_is_not_answered_with_a_diagnosis(work: Workspace) -> None:
     earlier_reads = await work.list_reads()
     answer = await work.ask("reboot node-3")
-    assert ('"reboot"' in answer.text, actions(answer)) == (True, ["run.again"])
+    assert ('"reboot"' in answer.text, actions(answer)) == (True, ["run.again", "wish.open"])
     assert await work.list_reads() == earlier_reads
 
 

@@ -19,14 +19,8 @@ from bot.core.gate.table import command_id
 from tests.core.gate.requests import check, write_record
 from tests.fakes.gate import GateHost, frame
 from tests.shells import EACH_SYSTEM
-from tests.support.gate import KEY, LIMITS, NONCE, VALID_REQUEST, make_apply_request, revert, set_sysctl
+from tests.support.gate import DRY_RUN, KEY, LIMITS, NONCE, VALID_REQUEST, make_apply_request, revert, set_sysctl
 
-PRINT_CHANGE = r"""main() { printf '%s\0%s' "$CHANGE" "$gate_settings$gate_other_functions"; }"""
-DRY_RUN = {
-    "change": "",
-    "visit": "now() { :; }; run_visit() { export -p; }",
-    **dict.fromkeys(("precheck", "apply", "confirm", "inquire"), PRINT_CHANGE),
-}
 CONNECT = "\twith|".join(
     ("visit|n|1", "flow_to|127.0.0.1", "flow_port|9", "flow_protocol|tcp", "flow_pid|0", "flow_attempts|1")
 )

@@ -11,9 +11,8 @@ from bot.adapters.ssh.installer import DEFAULT_LIMITS
 from bot.core.errors import ConfigError
 from bot.core.gate.limits import allows, list_problems
 from bot.core.visit.scripts import read_script
-from tests.core.gate.test_rules import DRY_RUN
 from tests.fakes.gate import GateHost
-from tests.support.gate import KEY, VALID_REQUEST, make_apply_request, set_sysctl
+from tests.support.gate import DRY_RUN, KEY, VALID_REQUEST, make_apply_request, set_sysctl
 
 STARTER = write_rules(["10.0.0.1", "web-1"], allows_fixes=True)
 

@@ -32,7 +32,7 @@ class PrivateReads:
             reading = self.operations.read_private(request, await self._look_up(origin))
             message = build_private_answer(await notify_if_slow(self.api, origin, reading))
         except NetdiagError as error:
-            message = short_answer("Not read.", *error.lines[:5])
+            message = short_answer("Not read:", *error.lines[:5])
         await send_privately(
             self.api, origin, add_requester_line(message, origin.actor.key, command.to_text(self.name))
         )

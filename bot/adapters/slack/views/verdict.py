@@ -275,7 +275,8 @@ def _describe_health(verdict: Verdict) -> tuple[str, str]:
     if verdict.scope or verdict.still_open:
         names = format_first_names([name.upper() if name in ACRONYMS else name for name in verdict.scope], 3)
         if names:
-            health_text = f"{names} {'is' if len(verdict.scope) == 1 else 'are'} fine"
+            is_plural = len(verdict.scope) > 1 or (names.endswith("s") and names not in ("kubernetes", "progress"))
+            health_text = f"{names} {'are' if is_plural else 'is'} fine"
         else:
             health_text = "nothing new found"
         hosts = verdict.host or f"{verdict.hosts} hosts"

@@ -5,7 +5,7 @@ plan:
   steps: [[systemctl, restart, nginx.service]]
 card: |
   restart nginx
-  It starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because another user can modify the program or a file that it loads.
+  The service starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because another user can modify the program or a file that it loads.
   - Change: restart nginx.service (main process 812)
   - Runs: systemctl restart nginx.service
   - Risk: high

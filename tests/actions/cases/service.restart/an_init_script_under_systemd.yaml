@@ -8,7 +8,7 @@ facts:
     of_pid: {"900": old.service}
 card: |
   restart old
-  It starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because netdiag knows none for this program.
+  The service starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because netdiag knows none for this program.
   - Change: restart old.service
   - Runs: systemctl restart old.service
   - Risk: high

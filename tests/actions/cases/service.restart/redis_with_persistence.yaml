@@ -5,7 +5,7 @@ plan:
   steps: [[systemctl, restart, nginx.service]]
 card: |
   restart nginx
-  It starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because netdiag knows none for this program.
+  The service starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because netdiag knows none for this program.
   - Change: restart nginx.service (main process 812)
   - Runs: systemctl restart nginx.service
   - Risk: high

@@ -4,7 +4,7 @@ plan:
   steps: [[systemctl, restart, nginx.service]]
 card: |
   restart nginx
-  It starts with new processes and sockets, and may briefly refuse connections. The unit's details could not be read: this version is not installed.
+  The service starts with new processes and sockets, and may briefly refuse connections. The unit's details could not be read: this version is not installed.
   - Change: restart nginx.service (main process 812)
   - Runs: systemctl restart nginx.service
   - Risk: high

@@ -7,7 +7,7 @@ facts:
       nginx.service: {name: nginx.service, active: true, main_pid: 812, invocation: "", started: 5120344}
 card: |
   restart nginx
-  It starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because netdiag knows none for this program.
+  The service starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because netdiag knows none for this program.
   - Change: restart nginx.service (main process 812)
   - Runs: systemctl restart nginx.service
   - Risk: high

@@ -2,7 +2,7 @@ manager: sysv
 with: {unit: shop}
 card: |
   restart shop
-  It starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because netdiag knows none for this program.
+  The service starts with new processes and sockets, and may briefly refuse connections. A config test is not possible, because netdiag knows none for this program.
   - Change: restart shop (main process 99)
   - Runs: service shop restart
   - Risk: high

@@ -5,7 +5,7 @@ plan:
   steps: [[netdiag-test-config, nginx.service], [systemctl, restart, nginx.service]]
 card: |
   restart nginx
-  It starts with new processes and sockets, and may briefly refuse connections.
+  The service starts with new processes and sockets, and may briefly refuse connections.
   - Change: restart nginx.service (main process 812)
   - Does: Tests the configuration (nginx -t), and stops if it has an error.
   - Does: systemctl restart nginx.service
