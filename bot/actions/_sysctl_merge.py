@@ -38,9 +38,9 @@ def merge_plans(plans: Sequence[Plan]) -> Plan:
 
 
 def _merge_texts(parts: Sequence[Plan | Undo]) -> dict[str, Any]:
-    impacts = [part.impact for part in parts]
-    if not all(impact.startswith(_NO_IMPACT) for impact in impacts):  # it would contradict the others
-        impacts = [impact.removeprefix(_NO_IMPACT).lstrip(";,. ") for impact in impacts]
+    impacts = [part.impact.removeprefix(_NO_IMPACT).lstrip(";,. ").removeprefix("and ") for part in parts]
+    if all(part.impact.startswith(_NO_IMPACT) for part in parts):  # otherwise it would contradict the others
+        impacts.insert(0, _NO_IMPACT)
     return {
         "summary": _join("; ", (part.summary for part in parts)),
         "title": _join(", ", (part.title for part in parts)),

@@ -77,14 +77,14 @@ def describe_reset(key: str, value: str, namespace: Namespace, owner: str, snaps
 def _describe_boot(key: str, value: str, snapshot: Snapshot) -> str:
     boot = snapshot.facts("sysctl_boot")
     if not isinstance(boot, SysctlBootFacts):
-        return "The value is lost at the next reboot. To keep it, request the change with persist=true."
+        return "The value is lost at the next reboot. Make it permanent afterwards, or use persist=true."
     if is_set_at_boot(key, value, snapshot):
         return ""
     if override := find_override(boot, key, value):
         return f"{describe_boot_source(override)}. {advise_edit(override, key, value)}."
     if source := find_boot_source(boot, key):
         return f"{describe_boot_source(source)}."
-    return "No sysctl file sets it at boot. To keep it, request the change with persist=true."
+    return "No sysctl file sets it at boot. Make it permanent afterwards, or use persist=true."
 
 
 def _advise_pod(key: str, value: str) -> str:

@@ -110,7 +110,7 @@ NOT_FIXED: tuple[tuple[str, str], ...] = (
     ("net.core.netdev_budget*", "CPU overload"),
     ("net.ipv4.tcp_max_syn_backlog", "a listener's own backlog limits its half-open connections too"),
     ("net.ipv4.tcp_syncookies", "the full queue, in which clients without timestamps lose TCP options"),
-    ("net.ipv4.tcp_mtu_probing", "the path still drops large packets, so other protocols and hosts still hang"),
+    ("net.ipv4.tcp_mtu_probing", "if a path drops large packets, other protocols and hosts still hang"),
     ("net.ipv[46].neigh.default.gc_thresh*", "whatever is filling the table, such as a scan or a very large subnet"),
     ("net.netfilter.nf_conntrack_max", "whatever is filling the table; lookups also slow down as it grows"),
     ("net.netfilter.nf_conntrack_tcp_be_liberal", "out-of-window resets still bypass NAT"),

@@ -58,7 +58,8 @@ def _list_services(gate: GateAccess) -> list[str]:
 
 def _summarize(gate: GateAccess) -> str:
     restarts = {f"restart {name}": f"service.restart {name}" for name in _list_services(gate)}
-    return f"operations: {_describe(gate, _REQUEST_BY_OPERATION)}\nfixes: {_describe(gate, _REQUEST_BY_FIX | restarts)}"
+    fixes = _describe(gate, _REQUEST_BY_FIX | restarts)
+    return f"allowed operations: {_describe(gate, _REQUEST_BY_OPERATION)}\nallowed fixes: {fixes}"
 
 
 def _describe(gate: GateAccess, request_by_label: Mapping[str, str]) -> str:

@@ -10,7 +10,7 @@ findings:
     severity: {critical: s.confirmed, else: info}
     scope: {netns: host_netns(), program: s.program, port: "s.ports[0]"}
     summary: "{s.unit} {s.state}, and nothing is listening on :{s.ports[0]}"
-    impact: "{s.unit} is no longer listening on :{s.ports[0]}"
+    impact: "{s.unit} is down (:{s.ports[0]})"
     resolved: "{s.unit} is no longer reported as down"
     cause: "{s.unit} {s.state}, although it is enabled."
     explanation: >-
@@ -21,11 +21,19 @@ findings:
       state: {value: s.state, label: State}
     inspect:
       - run: ss -ltnp sport = :{s.ports[0]}
+    fixes:
+      - when: s.confirmed
+        steps:
+          - service.restart: {unit: "{s.unit}"}
+            notes: If someone stopped it on purpose, deny this change.
     manual_steps:
-      - text: Check why it stopped
+      - text: Check its state and last exit
         command: show services {s.unit}
         run: systemctl status {s.unit}
-      - text: To start it, request `restart {host.name} {s.unit} because REASON`. If it is retired, disable it
+      - text: Read its log
+        command: tail {s.unit}
+        run: journalctl -u {s.unit} -n 50
+      - text: If it is retired, disable it
     notes:
       - A port counts once two consecutive visits have seen it, and the second was a sweep.
       - >-

@@ -27,7 +27,7 @@ CONF = {"/etc/sysctl.conf": f"# tuning\n\n{KEY} = 128\n"}
 DEBIAN_12 = {**SYSTEMD, **CONF, "/etc/sysctl.d/99-sysctl.conf": Path("../sysctl.conf")}
 UFW = {"/etc/default/ufw": 'IPT_SYSCTL="/etc/ufw/sysctl.conf"\n', "/etc/ufw/sysctl.conf": "net/core/somaxconn=64\n"}
 UFW_ON = {**UFW, "/etc/ufw/ufw.conf": "ENABLED=yes\n"}
-NOT_SET_AT_BOOT = "No sysctl file sets it at boot. To keep it, request the change with persist=true."
+NOT_SET_AT_BOOT = "No sysctl file sets it at boot. Make it permanent afterwards, or use persist=true."
 
 Files = Mapping[str, str | Path]
 """The text of each file, or the target of a symlink."""

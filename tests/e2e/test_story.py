@@ -119,7 +119,7 @@ def read_audit_log_and_request_rollback(page: Page, demo: Demo, screenshot_dir: 
     log = page.get_by_role("log", name="Messages in").locator("[data-ts]")
     send_command(page, "/netdiag audit node-3")
     expect(log.last).to_contain_text(
-        re.compile("node-3 somaxconn 128 → 4096 in the shop pod, restart nginx.*by alice, approved by bob · fixed")
+        re.compile("node-3 somaxconn 128 → 4096 in the shop pod, restart nginx.*by alice, approved by bob · ✅ fixed")
     )
     expect(log.last).to_contain_text("1 change")
     assert_fits_on_phone(page, screenshot_dir, "4-audit-log", log.last)

@@ -71,5 +71,14 @@ def test_sweeps_report_only_the_services_that_should_be_running(machine: Machine
     machine.sh("systemctl start deployed")
     sweep()
     assert list_down() == dict.fromkeys(("stopped", "killed"), "critical")
-    machine.sh("systemctl start stopped; systemctl disable killed")
+
+    machine.sh("echo allow service.restart host >>/etc/netdiag/limits")
+    machine.sh("sed -i 's|^ExecStart=.*|ExecStart=/bin/sleep 999|' /etc/systemd/system/killed.service")
+    machine.sh("systemctl daemon-reload")
+    proposals = netdiag.diagnose(machine)["proposals"]
+    approved = (netdiag.approve(proposal["change"]) for proposal in proposals)
+    results = {result["with"]["unit"]: result for result in approved}
+    assert results["stopped.service"]["state"] == "done", results
+    assert controller.run(f"curl -fsS -m 5 -o /dev/null http://{machine.address}:8200/").status == 0
+    assert results["killed.service"]["effect"] != "resolved", "it runs, but has not opened its port"
     assert list_down() == {}

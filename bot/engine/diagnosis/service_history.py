@@ -5,7 +5,7 @@ from dataclasses import replace
 from bot.core.hosts.host import Host
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.traffic_history import VariantReader, run_variant
-from bot.probes import unit_states
+from bot.probes import listen_queues, unit_states
 from bot.probes._listings import queues
 from bot.probes.failing_flows import PROBE
 from bot.probes.failing_flows.facts import FailingFlowsFacts, StoppedService
@@ -25,7 +25,10 @@ async def compare_services(reader: VariantReader, host: Host, snapshot: Snapshot
     previous = max(earlier_visits, key=lambda totals: totals.taken, default=None)
     memory = ServiceMemory.model_validate(previous.memory[MEMORY_KEY] if previous else {})
     sockets, units = snapshot.facts("listen_queues"), snapshot.facts("units")
-    stopped: list[StoppedService] | None = None if memory.ports_by_unit else []
+    are_running = all(isinstance(units, UnitsFacts) and is_available(name, units) for name in memory.ports_by_unit)
+    if not are_running and listen_queues.PROBE.name not in snapshot.outcomes:  # a run of this playbook alone
+        sockets = await run_variant(reader, host, listen_queues.PROBE)
+    stopped: list[StoppedService] | None = [] if are_running else None
     if isinstance(sockets, ListenFacts) and isinstance(units, UnitsFacts):
         listeners = [listener for listener in sockets.listeners if listener.netns_label == "host"]
         ports = {listener.port for listener in listeners}

@@ -10,5 +10,6 @@ facts:
 expect:
   status: critical
   findings:
-    - {id: service-down, severity: critical, summary: "nginx.service was stopped, and nothing is listening on :80"}
+    - {id: service-down, severity: critical, summary: "nginx.service was stopped, and nothing is listening on :80",
+       offers: [{action: service.restart, with: {unit: nginx.service}}]}
     - {id: service-down, severity: info, summary: shop.service}

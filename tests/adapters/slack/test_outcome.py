@@ -12,6 +12,7 @@ from bot.adapters.slack.views.next_step import PendingApprovers
 from bot.adapters.slack.views.outcome import add_outcomes
 from bot.blockkit import find_violations
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect, Vote
+from bot.core.faults.fault import Fault, FaultStage
 from bot.core.report.report import Severity, Status
 from bot.core.report.verdict import build_verdict
 from tests import phrases
@@ -181,3 +182,17 @@ def test_change_and_halt_reasons_are_never_rendered_as_markup(text: str) -> None
     for state in (ChangeState.FAILED, ChangeState.DENIED, ChangeState.REVERTED):
         rendered = render_outcomes(make_parent("a", "b"), make_record("a", state, reason=text), halted=text)
         assert find_unescaped_markup(rendered.text, rendered.blocks, frozenset({"U0ALICE"})) == []
+
+
+@pytest.mark.parametrize(("namespace", "is_corrected"), [("host", True), ("shop", False)])
+def test_a_fix_also_ends_the_drift_of_the_setting_that_it_sets(namespace, is_corrected) -> None:
+    record = make_record("a", effect=Effect.RESOLVED)
+    plan = record.change.plan
+    plan = plan.model_copy(update={"verify": (plan.verify[0].model_copy(update={"namespace": "host"}),)})
+    record = record.model_copy(update={"change": record.change.model_copy(update={"plan": plan})})
+    drift = Fault(
+        host="node-3", fingerprint="b", id="setting-changed", playbook="drift", severity=Severity.WARNING,
+        stage=FaultStage.OPEN, first=START, since=START, last=START,
+        subject={"namespace": namespace, "setting": "net.core.somaxconn"},
+    )  # fmt: skip
+    assert ("fixed" in heading(render_outcomes(make_parent("a", "b"), record, faults=[drift]))) is is_corrected

@@ -110,6 +110,8 @@ def _build_progress_card(record: ChangeRecord, token: str, context: CardContext)
     wording = phase_text.wording
     lines = list(phase_text.lines())
     if not wording.brief:
+        if record.change.reason:
+            lines.append(text_line(text_run(f"Reason: “{record.change.reason}”", max_length=1_000)))
         lines += list_vote_reasons(record)
     host = sanitize_text(record.change.host, 200)
     if wording.offers_rerun:

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property
+from itertools import chain
 
 from bot.adapters.slack.views.blocks import end_sentence
 from bot.adapters.slack.views.status import AWAITING_APPROVAL
@@ -11,12 +12,13 @@ from bot.core.change.approval import ChangeRecord
 from bot.core.change.policy import describe_quorum
 from bot.core.change.wording import describe_persistence, describe_result, describe_steps, label_steps
 from bot.core.faults.events import list_occurrences
-from bot.core.faults.fault import Fault
+from bot.core.faults.fault import SETTING_CHANGED, Fault
 from bot.core.report.verdict import FindingRef, OfferedFix, VerdictCause
 from bot.core.status.finding import ABSENT_STATES, FindingState, FindingStatus, finding_status
 from bot.core.status.fix import FixProgress, FixStage, follow_fix, follow_fixes
 from bot.core.text import sanitize_text
 from bot.core.timestamps import EPOCH
+from bot.core.trends.drift import list_applied_settings
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +53,20 @@ class EventsSinceDiagnosis:
 
     @cached_property
     def _fixes(self) -> Mapping[FindingRef, Sequence[FixProgress]]:
-        return follow_fixes(self.records, self.now)
+        fixes = follow_fixes(self.records, self.now)
+        # A changed setting has no fix of its own, but the fix for the problem that it caused may set it again.
+        fix_by_setting = {
+            (setting.host, setting.key): fix
+            for fix in chain.from_iterable(fixes.values())
+            if fix.stage is FixStage.FIXED
+            for setting in list_applied_settings((*fix.earlier_steps, fix.record))
+        }
+        corrections = {}
+        for key, fault in self.faults.items():
+            name = f"{fault.subject.get('namespace')} {fault.subject.get('setting')}"
+            if fault.id == SETTING_CHANGED and (fault.host, name) in fix_by_setting:
+                corrections[key] = [fix_by_setting[fault.host, name]]
+        return {**corrections, **fixes}
 
     def status(self, key: FindingRef) -> FindingStatus:
         host, fingerprint = key

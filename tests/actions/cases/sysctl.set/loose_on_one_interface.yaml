@@ -10,7 +10,7 @@ card: |
   - Risk: medium
   - Impact: no traffic is interrupted
   - Does not fix: a higher value on `all` or on the interface, which takes precedence
-  - To keep it: The value is lost at the next reboot. To keep it, request the change with persist=true.
+  - To keep it: The value is lost at the next reboot. Make it permanent afterwards, or use persist=true.
   - Result: rp_filter 1 → 2 on eth1
   Undo: set rp_filter 2 → 1 on eth1
   Strict mode: a packet is dropped if the route back to its source uses another interface.
