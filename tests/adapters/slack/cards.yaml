@@ -822,6 +822,7 @@ cards:
       IPVS remembers ended TCP connections for 30 seconds instead of 120.
       *Verification: *read back from the host. Its effect was not measured.
       *Not persistent: *run this at each boot: ipvsadm --set 900 30 300.
+      Reason: “INC-4711: ended connections fill the table”
       [Details] [Roll back… (Request a rollback? node-3: remember ended TCP connections longer again. This needs approval.)] [Make permanent…]
       (Requested by alice · approved by bob)
     note: |
@@ -860,6 +861,7 @@ cards:
       # node-3, node-4, node-5: in progress
       *Change: *`net.core.somaxconn` 128 → 4096.
       *1 of 3 hosts changed: *`node-3`: applied; `node-4`, `node-5`: not started.
+      Reason: “INC-4711”
       [Details] [Roll back… (Request a rollback? Roll back “net.core.somaxconn 128 → 4096” on 1 host: node-3. This needs approval.)]
       (Requested by alice)
 
@@ -871,6 +873,7 @@ cards:
       # node-3, node-4, node-5: incomplete
       *Change: *`net.core.somaxconn` 128 → 4096.
       *1 of 3 hosts changed: *`node-3`: applied; `node-4`, `node-5`: not started. Cause: `node-4`: never allowed.
+      Reason: “INC-4711”
       [Details] [Roll back… (Request a rollback? Roll back “net.core.somaxconn 128 → 4096” on 1 host: node-3. This needs approval.)] [Make permanent…]
       (Requested by alice)
     note: |
@@ -891,6 +894,7 @@ cards:
       # node-3, node-4, node-5: partly rolled back
       *Change: *`net.core.somaxconn` 128 → 4096.
       *2 of 3 hosts still changed: *`node-3`: rolled back; `node-4`, `node-5`: applied.
+      Reason: “INC-4711”
       [Details] [Roll back… (Request a rollback? Roll back “net.core.somaxconn 128 → 4096” on 2 hosts: node-4, node-5. This needs approval.)]
       (Requested by alice)
     note: "node-3, node-4, node-5: partly rolled back.\n@U0ALICE *node-3, node-4, node-5: partly rolled back.* \n*Change: *`net.core.somaxconn` 128 → 4096.\n*2 of 3 hosts still changed: *`node-3`: rolled back; `node-4`, `node-5`: applied.\n"
@@ -903,6 +907,7 @@ cards:
       # node-3: the change failed
       *Why: *no permission; the old state was restored.
       *0 of 3 hosts changed: *`node-3`: failed; `node-4`, `node-5`: not started.
+      Reason: “INC-4711”
       [Details]
       [Run again]
       (Requested by alice)
@@ -921,5 +926,6 @@ cards:
       *Change: *`net.core.somaxconn` 128 → 4096.
       Lets 4,096 connections wait instead of 128.
       *Verification: *read back from the host. Its effect was not measured.
+      Reason: “INC-4711”
       [Details] [Roll back… (Request a rollback? node-4: possible. This needs approval.)] [Make permanent…]
       (Requested by alice)
