@@ -93,7 +93,10 @@ REFUSALS = {
         ({"with/port": 2222, "units/way_in/netns": ""}, "SSH logins"),
     ],
     "sysctl.set/a_key_without_a_safe_range": [
-        ({"sysctl_keys/namespaces/4026532414/net.ipv4.tcp_congestion_control": "a/b"}, "could not be rolled back")
+        (
+            {"sysctl_keys/namespaces/4026532414/net.ipv4.tcp_allowed_congestion_control": "a/b"},
+            "could not be rolled back",
+        )
     ],
     "sysctl.set/more_tcp_memory": [
         ({"sockstat/limits": None}, "host's own namespace"),

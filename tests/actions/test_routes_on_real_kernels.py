@@ -139,7 +139,7 @@ def test_changes_are_refused_only_if_unsafe(network: Namespace) -> None:
         "link.set dev=vb attribute=state value=down": lockout_reason,
         "link.set dev=vb attribute=mtu value=576": "1280 to",
         "link.set dev=vb attribute=hairpin value=on": "not a bridge port",
-        "sysctl.set key=net.ipv4.tcp_retries2 value=1": "without the facts of sysctl_keys",
+        "sysctl.set key=net.ipv4.tcp_autocorking value=0": "without the facts of sysctl_keys",
     }.items():
         planned = plan_action(network, line, access_path)
         assert (isinstance(planned, Refused) and reason in planned.reason) if reason else isinstance(planned, Plan), (

@@ -26,6 +26,7 @@ def netdiag(controller: Machine, machine: Machine) -> Netdiag:
     installation = Netdiag(controller)
     installation.add(machine, gate=True)
     machine.write("/etc/netdiag/limits", "allow read\nallow sysctl.set anywhere net.*,fs.file-max\n")
+    controller.sh(f"sed -i /^tuning_sysctls/d {installation.directory}/inventory/policy.yaml")  # as before 0.6.0
     allowed_keys = f'["net.ipv4.tcp_*congestion_control", {RESERVED_PORTS_KEY}, fs.file-max]'
     controller.sh(f"echo 'other_sysctls: {allowed_keys}' >>{installation.directory}/inventory/policy.yaml")
     return installation
@@ -54,7 +55,7 @@ def approve(netdiag: Netdiag, proposal_result: Result) -> str:
 def test_a_listed_key_is_set_and_rolled_back(machine: Machine, netdiag: Netdiag, key: str, old: str, new: str) -> None:
     machine.sh(f"echo {old} >/proc/sys/{key.replace('.', '/')}")
     proposal_result = propose_sysctl(netdiag, f"{key}={new}")
-    assert "high" in proposal_result.text.lower()
+    assert "2 of net-oncall" in proposal_result.text, "the rule for a high risk"
     change = approve(netdiag, proposal_result)
     assert machine.sh(f"sysctl -n {key}").strip() == new
     approve(netdiag, netdiag.cli("revert", change))
@@ -64,7 +65,7 @@ def test_a_listed_key_is_set_and_rolled_back(machine: Machine, netdiag: Netdiag,
 @pytest.mark.parametrize(
     ("setting", "reason"),
     [
-        ("net.ipv4.tcp_retries2=8", "add it to `other_sysctls`"),
+        ("net.ipv4.tcp_autocorking=0", "add it to `other_sysctls`"),
         ("net.ipv4.tcp_available_congestion_control=reno", "is read-only"),
         ("net.ipv4.tcp_fastopen_key=1", "never"),
         ("fs.file-max=100", "never sets"),

@@ -324,7 +324,7 @@ async def test_doctor_compares_each_of_two_bots_with_its_own_settings(team: Team
     async def are_both_ready() -> bool:
         findings = [finding for bot in team.bots async for finding in check_bot(bot.app.settings, compare=True)]
         ready_states = [finding.state for finding in findings if finding.about == "ready"]
-        return ready_states == ["ok", "ok"] and not [finding for finding in findings if "http_listen" in finding.detail]
+        return ready_states == ["ok", "ok"] and not [finding for finding in findings if "http.listen" in finding.detail]
 
     await async_wait_until(are_both_ready)
 

@@ -343,7 +343,7 @@ def explain_request_denial(policy: Policy, account: AccountStatus) -> str | None
 
 def _explain_unlisted(policy: Policy, actor: Actor) -> str:
     has_slack_user = any(key.startswith("slack:") for keys in policy.people.values() for key in keys)
-    if actor.kind == "slack" and not has_slack_user:
+    if actor.kind == "slack" and policy.people and not has_slack_user:
         return f"this Slack is read-only: {actor.key} is not in the access policy, and neither is any other Slack user"
     return f"{actor.key} is not in the access policy: add the id to a person under `people` in policy.yaml"
 

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from bot.core.hosts.host import Host
+from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.traffic_history import VariantReader, run_variant
 from bot.probes import listen_queues, unit_states
@@ -24,7 +25,8 @@ async def compare_services(reader: VariantReader, host: Host, snapshot: Snapshot
     earlier_visits = [totals for totals in comparison.stored if MEMORY_KEY in totals.memory]
     previous = max(earlier_visits, key=lambda totals: totals.taken, default=None)
     memory = ServiceMemory.model_validate(previous.memory[MEMORY_KEY] if previous else {})
-    sockets, units = snapshot.facts("listen_queues"), snapshot.facts("units")
+    units = snapshot.facts("units")
+    sockets: Facts | Unknown | None = snapshot.facts("listen_queues")
     are_running = all(isinstance(units, UnitsFacts) and is_available(name, units) for name in memory.ports_by_unit)
     if not are_running and listen_queues.PROBE.name not in snapshot.outcomes:  # a run of this playbook alone
         sockets = await run_variant(reader, host, listen_queues.PROBE)

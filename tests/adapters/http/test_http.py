@@ -451,7 +451,7 @@ async def test_handler_exception_returns_500_without_details(tmp_path: Path) -> 
 
 @pytest.mark.parametrize("listen", ["9180", "127.0.0.1", ":9180", "127.0.0.1:http", "127.0.0.1:99999", ""])
 async def test_invalid_listen_address_is_rejected(listen: str) -> None:
-    with pytest.raises(ConfigError, match=r"http_listen.*use 127\.0\.0\.1:9180"):
+    with pytest.raises(ConfigError, match=r"http\.listen.*use 127\.0\.0\.1:9180"):
         async with serve_http(listen, {}, Metrics()):
             pass
 
