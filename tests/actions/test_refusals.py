@@ -94,7 +94,7 @@ REFUSALS = {
     ],
     "sysctl.set/a_key_without_a_safe_range": [
         (
-            {"sysctl_keys/namespaces/4026532414/net.ipv4.tcp_allowed_congestion_control": "a/b"},
+            {"sysctl_keys/namespaces/4026532414/net.ipv4.tcp_autocorking": "a/b"},
             "could not be rolled back",
         )
     ],

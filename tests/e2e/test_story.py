@@ -111,7 +111,7 @@ def check_timeline_and_history(page: Page) -> None:
     send_command(page, "/netdiag history node-3 oom")
     expect(log.filter(has_text="History of oom")).to_contain_text("None have been proposed")
     page.get_by_role("link", name="netdiag-audit").click()
-    expect(log).to_have_text([re.compile("restart nginx.*approved by bob · fixed.*checkpoint")])
+    expect(log).to_have_text([re.compile("restart nginx.*approved by bob · ✅ fixed.*checkpoint")])
 
 
 def read_audit_log_and_request_rollback(page: Page, demo: Demo, screenshot_dir: Path | None) -> None:

@@ -405,7 +405,12 @@
   vars: {kind: -t, service: "a:1", server: "b:2"}
   input: "-A -t a:1 -s rr\n-a -t a:1 -r b:2 -m -w <N>\n-> b:2 <N> 0"
   output: "-m -w <N> -x <N>"
-- {program: count++ < limit, vars: {server: "b:2", limit: 8}, input: "-> c:2 Masq <N> <N> <N>", output: "c:2"}
+- {program: server && $4 > 0 && count++ < limit, vars: {server: "b:2", limit: 8}, input: "-> c:2 Masq <N> <N> <N>", output: "c:2"}
+- program: 'index(targets, " 0 "'
+  vars: {targets: " 0 -t a:1 b:2 ", limit: 6}
+  input: "namespace <N>\n-a -t a:1 -r b:2 -m -w 1\nnamespace 7\n-a -t a:1 -r b:2 -m -w 0"
+  output: <N> -t a:1 b:2
+- {program: '{ print "service", $1 }', input: nginx <N>, output: service nginx}
 - {program: 'names ~ / tcpfin /', vars: {names: " tcpfin "}, input: "Timeout (tcp tcpfin udp): 900 <N> 300", output: <N>}
 - program: function judge_quiet
   vars: {kind: -t, service: "a:1", server: "b:2"}
