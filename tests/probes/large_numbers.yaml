@@ -428,5 +428,5 @@
 # Persistence
 - {program: '"listed-for"', input: <N>, output: listed <N>}
 - {program: '"tuned-active"', input: <N>, output: tuned-active <N>}
-- {program: '"tuned-line"', input: "net.core.rmem_max=<N>\nnet.ipv4.tcp_fastopen_key=<N>", output: tuned-line net.core.rmem_max=<N>}
+- {program: '"tuned-line"', input: "a:net.ipv4.tcp_fastopen_key=<N>\rnet.core.rmem_max=<N>", output: "tuned-line a:2:net.core.rmem_max=<N>"}
 - {program: '" saved="', vars: {rule: " -r b:80 "}, input: "rules:1:-a -r b:8000\nrules:<N>:-a  -r b:80", output: " saved=rules:<N>"}

@@ -41,9 +41,11 @@ for file in /etc/systemd/system/*.wants/tuned.service /run/tuned/tuned.pid; do
       path = substr($0, 1, index($0, ":"))
       sub(/\r$/, "")
       count = split(substr($0, length(path) + 1) " ", line, "\r")
-      for (i = 1; i <= count; i++) print "tuned-line", path (++number[path]) ":" line[i]
-    }' | grep -aE "^[^:]*:[0-9]+:[[:space:]]*([[]|include[[:space:]]*=|(fs[.])?$NAMED_KEY)" |
-    grep -avE '^[^=]*(secret|_key)'
+      for (i = 1; i <= count; i++) {
+        number[path]++
+        if (line[i] !~ /^[^=]*(secret|_key)/) print "tuned-line", path number[path] ":" line[i]
+      }
+    }' | grep -aE "^[^:]*:[0-9]+:[[:space:]]*([[]|include[[:space:]]*=|(fs[.])?$NAMED_KEY)"
   break
 done
 # A module that is built into the kernel has no initstate.
