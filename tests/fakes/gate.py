@@ -81,6 +81,13 @@ class GateHost:
         self.limits.write_text("".join(f"{line}\n" for line in lines))
         self.limits.chmod(0o644)
 
+    def hide_processes(self) -> None:
+        """For requests with made-up pids, which any process or thread of this machine may have at any moment."""
+        program = self.root / "current/gate.awk"
+        text = program.read_text()
+        assert '"cat /proc/"' in text
+        program.write_text(text.replace('"cat /proc/"', '"cat /none/"').replace('"[ ! -e /proc/"', '"[ ! -e /none/"'))
+
     @contextmanager
     def serve(self, prefix: Sequence[str] = ()) -> Iterator["GateHost"]:
         with subprocess.Popen([*prefix, *self.argv], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as self.process:

@@ -256,16 +256,17 @@ function fill_template(text, as,   filled, placeholder, colon_at, value) {
 
 # Returns the whole name of a process. Sets TARGET_PID if it is in a container, and GUARD to check both again before a
 # step.
-function inspect_process(id,   file, line, lines, name, field) {
-  file = "/proc/" id "/comm"
-  while ((getline line <file) > 0) name = name (lines++ ? "\n" : "") line
-  close(file)
-  file = "/proc/" id "/status"
+function inspect_process(id,   source, line, lines, name, field) {
+  # mawk exits on a read error, as when the process ends at this moment. So cat reads its files.
+  source = "cat /proc/" id "/comm 2>/dev/null"
+  while ((source | getline line) > 0) name = name (lines++ ? "\n" : "") line
+  close(source)
+  source = "cat /proc/" id "/status 2>/dev/null"
   # A thread has a name of its own, but a signal to it reaches its whole process.
-  while ((getline line <file) > 0) {
+  while ((source | getline line) > 0) {
     if (split(line, field, " ") == 2 && field[1] == "Tgid:" && field[2] != id) deny(id " is a thread, not a process")
   }
-  close(file)
+  close(source)
   if (system("[ ! -e /proc/" id "/ns/net ] || { . " quote(dir "/current/targets") "; on_host " id "; }")) {
     TARGET_PID = id
   }

@@ -25,9 +25,9 @@ PRINT_CHANGE_SCRIPT = 'main() { printf "%s\\0" "$CHANGE" "$2$3$4"; }; main "$@";
 @pytest.fixture(scope="module", params=EACH_SYSTEM)
 def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     """A gate that prints the ledger's text and the functions of a change instead of applying it."""
-    with GateHost(
-        tmp_path_factory.mktemp("gate"), request.param, {"change": "", "apply": PRINT_CHANGE_SCRIPT}
-    ).serve() as host:
+    host = GateHost(tmp_path_factory.mktemp("gate"), request.param, {"change": "", "apply": PRINT_CHANGE_SCRIPT})
+    host.hide_processes()
+    with host.serve():
         yield host
 
 
