@@ -1,6 +1,6 @@
 # Common tasks. `make` without a target lists them: first those marked `##`, then those marked `#:`.
 .DEFAULT_GOAL := help
-.PHONY: help demo test test-system lint docs venv quiet-lint quick-tests lint-system system-tests lab-tests quiet-lab-tests \
+.PHONY: help demo test test-system lint docs venv quiet-lint quick-tests lint-system system-tests lab-tests \
 	coverage test-python release-check slow machines containers kubernetes chaos accuracy bench image year pictures lock clean
 
 BUILD_SITE = NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --strict
@@ -14,8 +14,6 @@ QUICK_WORKERS = $$(($$(nproc) + 1)) --maxprocesses 8
 WORKERS = 4
 # At most one lab for each core: a host that gets no CPU time looks faulty.
 LAB_WORKERS = auto --maxprocesses 8
-# Labs mostly wait, so the other system tests run meanwhile. With PHASES_AT_ONCE=1, the labs have the machine.
-PHASES_AT_ONCE = 2
 # pytest exits with 5 if it has no tests, as when ARGS selects only those of another phase.
 ALLOW_EMPTY = $(if $(filter-out --%,$(ARGS)),|| [ $$? = 5 ])
 ALL_PHASES = --no-print-directory -k quick-tests system-tests lab-tests TEST_PYTHON=.venvs/$(VERSION)/bin/python
@@ -40,8 +38,7 @@ test:  ## run the linters and the quick tests; needs only Python
 
 test-system:  ## run the remaining tests; needs root, and installs Debian packages
 	@.ci/setup system
-	@.ci/as-root true  # sudo asks for a password before the phases start
-	@$(MAKE) --no-print-directory -k -j $(PHASES_AT_ONCE) quiet-lab-tests lint-system system-tests
+	@$(MAKE) --no-print-directory -k lint-system system-tests lab-tests
 
 lint:  ## check style, types and import layers
 	@.ci/setup test
@@ -62,14 +59,11 @@ docs:  ## regenerate the reference pages and build the manual into build/site
 quiet-lint:  # runs alongside the tests, and prints its output when it finishes
 	@$(MAKE) --no-print-directory -O lint
 
-quiet-lab-tests:
-	@$(MAKE) --no-print-directory -O lab-tests
-
 quick-tests:
 	$(PYTEST) -m "not system and not slow" -n $(QUICK_WORKERS) $(ARGS) $(ALLOW_EMPTY)
 
 system-tests:
-	nice -n 2 .ci/as-root $(PYTEST) -m "system and not lab and not slow" -n $(WORKERS) $(ARGS) $(ALLOW_EMPTY)
+	.ci/as-root $(PYTEST) -m "system and not lab and not slow" -n $(WORKERS) $(ARGS) $(ALLOW_EMPTY)
 
 lab-tests:
 	.ci/as-root $(PYTEST) -m "lab and not slow" -n $(LAB_WORKERS) $(ARGS) $(ALLOW_EMPTY)

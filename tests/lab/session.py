@@ -8,7 +8,7 @@ from pathlib import Path
 from bot.app import App, open_app
 from bot.core.change.approval import ChangeRecord
 from bot.core.people import AccountStatus, Actor
-from bot.core.report.report import Finding, HostReport, Proposal, Risk, Status
+from bot.core.report.report import Finding, HostReport, Proposal, Risk
 from bot.core.report.request import RunRequest
 from bot.settings import Settings
 from netdiag_demo import Fleet
@@ -31,11 +31,8 @@ class LabSession:
     app: App
 
     async def diagnose(self, host: str, *playbooks: str, **params: str) -> HostReport:
-        """Diagnose a host as alice. Repeats the run if something is unknown, which happens on busy machines."""
-        for _ in range(4):
-            report = await self.app.operations.diagnose(RunRequest(ALICE, host, playbooks, params), lambda _: None)
-            if report.hosts[0].status is not Status.UNKNOWN:
-                break
+        """Diagnose a host as alice."""
+        report = await self.app.operations.diagnose(RunRequest(ALICE, host, playbooks, params), lambda _: None)
         return report.hosts[0]
 
     async def apply_fix(self, report: HostReport, finding: str) -> ChangeRecord:

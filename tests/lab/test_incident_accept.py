@@ -6,7 +6,7 @@ Queues that are only full, old or slow are not reported.
 """
 
 from collections import deque
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
@@ -80,20 +80,6 @@ async def recreate_pod(fleet: Fleet) -> None:
     await async_wait_until(is_overflowing, every=POLL_SECONDS)
 
 
-async def diagnose_until(lab: LabApp, is_expected: Callable[[HostReport], bool], *extra_playbooks: str) -> HostReport:
-    """Diagnose the host up to five times. On a busy machine, its server and clients occasionally stall."""
-    for _ in range(5):
-        report = await lab.diagnose("node-3", PLAYBOOK, *extra_playbooks)
-        if is_expected(report):
-            break
-    return report
-
-
-async def diagnose_overflow(lab: LabApp, *extra_playbooks: str) -> HostReport:
-    """Diagnose the host until its queue was full in two of three samples."""
-    return await diagnose_until(lab, lambda report: "accept-queue-overflow" in problem_ids(report), *extra_playbooks)
-
-
 def problem_ids(report: HostReport) -> set[str]:
     """Return the findings that report a fault."""
     return {finding.id for finding in report.findings if finding.severity is not Severity.INFO}
@@ -104,7 +90,7 @@ async def test_overflow_is_detected_fixed_by_one_approval_verified_and_rolled_ba
     await recreate_pod(here.fleet)
 
     await wait_for_client_failures(here.fleet.instance)
-    report = await diagnose_overflow(here, "socket-fds")  # sockets that the server closes late are not a leak
+    report = await here.diagnose("node-3", PLAYBOOK, "socket-fds")  # sockets that the server closes late are not a leak
     assert report.status is Status.CRITICAL
     findings_by_id = {finding.id: finding for finding in report.findings}
     overflow_finding = findings_by_id["accept-queue-overflow"]
@@ -129,7 +115,7 @@ async def test_overflow_is_detected_fixed_by_one_approval_verified_and_rolled_ba
     assert await read_queue_limits(here.fleet) == ("4096", 4096)
     await wait_for_client_recovery(here.fleet.instance)
     overflows_before = await count_overflows(here.fleet)
-    report_after = await diagnose_until(here, lambda report: not problem_ids(report))
+    report_after = await here.diagnose("node-3", PLAYBOOK)
     assert not problem_ids(report_after), report_after.findings
     assert "accept-queue-overflow" in report_after.healthy
     assert await count_overflows(here.fleet) == overflows_before, "the longer queue has room for every client"
@@ -146,7 +132,7 @@ async def test_overflow_is_detected_fixed_by_one_approval_verified_and_rolled_ba
 
 async def test_somaxconn_is_rolled_back_if_the_restart_fails(here: LabApp) -> None:
     await recreate_pod(here.fleet)
-    fix = get_proposal(await diagnose_overflow(here), "accept-queue-overflow", "sysctl.set")
+    fix = get_proposal(await here.diagnose("node-3", PLAYBOOK), "accept-queue-overflow", "sysctl.set")
     script = "/etc/init.d/nginx"
     await here.fleet.sh(
         "node-3", f"cp -p {script} /run/nginx.init; sed -i '2i [ \"$1\" != restart ] || exit 3' {script}"
@@ -173,7 +159,7 @@ async def test_longer_queue_does_not_fix_a_slow_server(here: LabApp) -> None:
     await here.fleet.sh("node-3", f'cp {settings} /run/nginx.usual; echo "$1" >>{settings}', slow_server)
     try:
         await recreate_pod(here.fleet)
-        report = await diagnose_overflow(here)
+        report = await here.diagnose("node-3", PLAYBOOK)
         findings_by_id = {finding.id: finding for finding in report.findings}
         slow_finding, overflow_finding = findings_by_id["accept-queue-slow"], findings_by_id["accept-queue-overflow"]
         assert overflow_finding.explained_by == slow_finding.fingerprint

@@ -16,8 +16,6 @@ from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
 pytestmark = [pytest.mark.needs("fleet", "redis-server"), pytest.mark.asyncio(loop_scope="module")]
 HOST = "node-1"
-MAX_DIAGNOSES = 5
-"""On a busy machine, the clients can be too slow to fill the queue during a visit."""
 
 BURST_CLIENTS = """
 import select, socket, sys, time
@@ -108,10 +106,7 @@ async def test_one_approval_ends_the_overflow(here: LabApp, name: str) -> None:
     await fleet.sh(HOST, f"setsid {client_command} </dev/null >/run/bursts 2>/run/bursts.err & echo $! >/run/bursts.id")
     try:
         assert any([await count_failures(fleet) for _ in range(2)])
-        for _ in range(MAX_DIAGNOSES):
-            report = await here.diagnose(HOST, server.playbook)
-            if report.proposals:
-                break
+        report = await here.diagnose(HOST, server.playbook)
         fix = get_proposal(report, server.finding, "sysctl.set")
         assert fix.commands[-1] == ("service", server.service, "restart")
         record = await here.approve_and_apply(fix)
