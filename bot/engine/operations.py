@@ -6,7 +6,6 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
-from typing import Any, TypeVar
 
 from bot.core.assistant import USE_PROPOSE_MESSAGE
 from bot.core.audit import AuditEvent
@@ -19,7 +18,6 @@ from bot.core.change.policy import find_person
 from bot.core.diagnosis.measurements import add_measurements
 from bot.core.errors import ConfigError, RequestError
 from bot.core.faults.silence import Silence, omit_silenced_subjects
-from bot.core.hosts.address import index_addresses
 from bot.core.hosts.host import Host, Inventory, Transport
 from bot.core.hosts.selector import select_hosts
 from bot.core.path.answer import PathReport
@@ -27,16 +25,9 @@ from bot.core.path.question import PathQuestion
 from bot.core.people import AccountStatus, Actor
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.counts import (
-    MATCH_PARAM,
-    MAX_LISTED_ROWS,
-    MAX_ROWS,
-    NETNS_PARAM,
-    CountedThing,
     CountsReport,
-    HostCounts,
 )
 from bot.core.report.pods import PodsReport
-from bot.core.report.pods_text import summarize_pods
 from bot.core.report.quoted_lines import add_quoted_lines
 from bot.core.report.report import Finding, HostReport, Report, Status
 from bot.core.report.request import RunProgress, RunRequest
@@ -55,24 +46,21 @@ from bot.engine.change.offers import list_planning_probes, propose_offers
 from bot.engine.change.path_fixes import add_flow_proposals, add_proposals
 from bot.engine.change.recovery import close_after_diagnosis, close_after_path
 from bot.engine.change.service import ChangeService
-from bot.engine.compute import MAX_INLINE_ROWS, compute, is_large_visit
+from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.approved_changes import attribute_reports
 from bot.engine.diagnosis.compare import add_stored_events
 from bot.engine.diagnosis.early_verdict import EarlyVerdict
 from bot.engine.diagnosis.expected_paths import ExpectedPaths
 from bot.engine.diagnosis.longer_visit import WINDOW_FACTOR
-from bot.engine.diagnosis.observe import HostReader, Observer, visit_hosts
-from bot.engine.diagnosis.pods import PODS_PROBES, build_pods_table
+from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import (
     PlannedRun,
     build_report,
-    host_key_events,
     new_run_id,
     plan_run,
     read_hosts,
     record_path,
     record_run,
-    shorten_names,
 )
 from bot.engine.diagnosis.watch import watch_hosts
 from bot.engine.faults.history import FaultHistory, checked_scope, exclude_expected_findings
@@ -82,12 +70,9 @@ from bot.engine.pinned import pin_files
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import HoldReason
 from bot.engine.ports.store import StorePort, StoreUnavailable
-from bot.engine.read_log import try_append
 from bot.engine.status import read_still_open
+from bot.engine.tables import TableReader
 from bot.engine.trends.config_history import ConfigHistory, RecentChanges
-from bot.probes.listen_queues import EVERY_LISTENER
-
-T = TypeVar("T")
 
 MAX_MEASURED_HOSTS = 5
 """An answer about more hosts has no room for the figures of each."""
@@ -236,7 +221,7 @@ class OperationsService:
         return build_report(plan, hosts, self.clock.now()).model_copy(update={"still_open": still_open})
 
     async def _watch(self, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> Report:
-        hosts = select_hosts(self.inventory, await self._resolve_target(request.target))
+        hosts = await self._select_hosts(request.target)
         if len(hosts) > MAX_WATCHED_HOSTS:
             raise RequestError(f"a watch is limited to {MAX_WATCHED_HOSTS} hosts, and this target has {len(hosts)}")
         report = await watch_hosts(self.diagnose, request, on_progress)
@@ -256,6 +241,9 @@ class OperationsService:
             return await self.observer.kubernetes.resolve_target(target)
         return target
 
+    async def _select_hosts(self, target: str) -> Sequence[Host]:
+        return select_hosts(self.inventory, await self._resolve_target(target))
+
     async def _hold_reason(self, hosts: Sequence[Host], actor: Actor) -> HoldReason | None:
         if actor.kind == "assistant":
             return lambda _host, _finding: USE_PROPOSE_MESSAGE
@@ -264,111 +252,20 @@ class OperationsService:
         return await self.fault_history.read_hold_reason(hosts, self.clock.now())
 
     async def read_pods(self, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> PodsReport:
-        full_observer = replace(self.observer, probes={**self.observer.probes, EVERY_LISTENER.name: EVERY_LISTENER})
-        fields, host_tables = await self._tabulate(
-            request, on_progress, full_observer, PODS_PROBES, build_pods_table, summarize_pods
-        )
-        report = PodsReport(**fields, hosts=host_tables)
-        return report.model_copy(update={"unlogged": await self._log_view(request.actor, report, "pods")})
+        return await self._tables.read_pods(request, on_progress)
 
     async def count(self, kind: str, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> CountsReport:
-        report = await self._read_topic(kind, request, on_progress)
-        if report.thing == CountedThing.SYSCTL and report.comparison and not report.match:
-            # Its table has only the common keys, but hosts differ in the same way whichever command asks.
-            listing = await self._read_topic("sysctls", replace(request, run=report.run), lambda _progress: None)
-            report = report.model_copy(update={"comparison": listing.comparison or report.comparison})
-        view = report.thing if report.is_table else "show"
-        details = {"topic": report.thing, "match": report.match, "netns": report.netns}
-        return report.model_copy(update={"unlogged": await self._log_view(request.actor, report, view, **details)})
-
-    async def _read_topic(
-        self, kind: str, request: RunRequest, on_progress: Callable[[RunProgress], None]
-    ) -> CountsReport:
-        from bot.core.show.compare import compare_hosts  # noqa: PLC0415 - loaded on first use
-        from bot.engine.show import read, topics  # noqa: PLC0415 - loaded on first use
-
-        def summarize(counts: HostCounts) -> str:
-            if counts.failure is None:
-                return "read"
-            return f"could not be read: {counts.failure.reason}"
-
-        topic = topics.require_topic(kind)
-        match = request.params.get(MATCH_PARAM, "")
-        netns = read.choose_namespace(topic, request.target, request.params.get(NETNS_PARAM, ""))
-        reader = read.TopicReader(self.observer, topic, match, netns)
-        host_count = len(select_hosts(self.inventory, await self._resolve_target(request.target)))
-        peers = read.Peers(index_addresses(self.inventory.hosts.values()), are_shown=not request.hide_peers)
-        build_table = partial(
-            read.count_host, topic.name, match=match, max_rows=max(MAX_ROWS, MAX_LISTED_ROWS // host_count), peers=peers
-        )
-        visits: dict[str, tuple[Host, VisitResult]] = {}
-        compares_ends = topic.name == "connections" and 1 < host_count <= read.MAX_COMPARED_ENDS and not netns
-
-        def count_visit(host: Host, visit: VisitResult) -> HostCounts:
-            if compares_ends:
-                visits[host.name] = host, visit
-            return build_table(host, visit)
-
-        fields, hosts = await self._tabulate(request, on_progress, reader, (), count_visit, summarize)
-        if compares_ends:
-            is_large = any(is_large_visit(visit) for _, visit in visits.values())
-            compared_hosts = []
-            for name in (host.host for host in hosts):
-                others = [visit for other, visit in visits.items() if other != name]
-                compared_hosts.append(
-                    await compute(is_large, build_table, *visits[name], peers=replace(peers, others=others))
-                )
-            hosts = tuple(compared_hosts)
-        if topic.identify:
-            is_large = sum(len(host.rows) for host in hosts) > MAX_INLINE_ROWS
-            fields["comparison"] = await compute(
-                is_large, compare_hosts, hosts, topic.identify, is_ordered=topic.is_ordered
-            )
-        return CountsReport(
-            **fields, schema_=f"netdiag.{topic.name}/1", thing=topic.name, match=match, netns=netns, hosts=hosts
-        )
+        return await self._tables.count(kind, request, on_progress)
 
     async def read_private(self, request: PrivateRequest, account: AccountStatus) -> PrivateAnswer:
         from bot.engine.show import private  # noqa: PLC0415 - loaded on first use
 
-        host, *other_hosts = select_hosts(self.inventory, await self._resolve_target(request.target))
+        host, *other_hosts = await self._select_hosts(request.target)
         if other_hosts:
             raise RequestError(f"{request.kind} reads one host, but {request.target} selects {1 + len(other_hosts)}")
         event = private.build_event(request, account, host, self.observer)
         await private.authorize(self.store, event, account, is_in_policy=self._is_policy_user(account.actor))
         return await private.PrivateReader(self.observer, host, request).read()
-
-    async def _tabulate(  # noqa: PLR0917
-        self,
-        request: RunRequest,
-        on_progress: Callable[[RunProgress], None],
-        observer: HostReader,
-        probes: Sequence[str],
-        build_table: Callable[[Host, VisitResult], T],
-        summarize: Callable[[T], str],
-    ) -> tuple[dict[str, Any], tuple[T, ...]]:
-        hosts = select_hosts(self.inventory, await self._resolve_target(request.target))
-        run = new_run_id(self.clock)
-        started = self.clock.now()
-        results: dict[str, T] = {}
-        on_progress(RunProgress(run, 0, len(hosts), "reading " + shorten_names([host.name for host in hosts])))
-
-        async def on_visit(host: Host, visit: VisitResult) -> None:
-            results[host.name] = await compute(is_large_visit(visit), build_table, host, visit)
-            on_progress(RunProgress(run, len(results), len(hosts), f"{host.name}: {summarize(results[host.name])}"))
-
-        await visit_hosts(observer, hosts, probes, concurrency=self.concurrency, on_visit=on_visit)
-        seconds = round((self.clock.now() - started).total_seconds(), 3)
-        fields = {"run": run, "started": format_timestamp(started), "seconds": seconds}
-        tables = tuple(results[host.name] for host in hosts)
-        return {**fields, "asker": request.actor.key, "target": request.target}, tables
-
-    async def _log_view(self, actor: Actor, report: PodsReport | CountsReport, view: str, **details: str) -> str:
-        """Log the read. Returns why it was not logged, or ""."""
-        data = {"run": report.run, "target": report.target, "view": view, "hosts": [host.host for host in report.hosts]}
-        data |= {name: sanitize_text(value) for name, value in details.items() if value}
-        event = AuditEvent("HostsRead", actor.key, report.started, None, data)
-        return await try_append(self.store, [event, *host_key_events(actor, report)])
 
     async def trace_path(
         self, question: PathQuestion, actor: Actor, on_progress: Callable[[RunProgress], None]
@@ -426,6 +323,10 @@ class OperationsService:
         return LazyPathService(
             self.inventory, self.playbooks, self.observer, self.clock, self.concurrency, self.addresses, changes
         )
+
+    @property
+    def _tables(self) -> TableReader:
+        return TableReader(self.inventory, self._select_hosts, self.observer, self.store, self.clock, self.concurrency)
 
     @property
     def _lead_finder(self) -> LeadFinder:

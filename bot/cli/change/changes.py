@@ -6,18 +6,17 @@ crashed process left unfinished.
 
 import asyncio
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 from enum import StrEnum
-from types import MappingProxyType
 from typing import TYPE_CHECKING, Annotated, Any, TypeVar
 
 import typer
-from rich.console import Group
 from rich.text import Text
 
 from bot.cli import cli, terminal
+from bot.cli.change.result import build_change_document, report_result
 from bot.cli.options import (
     EXIT_NOT_DONE,
     ChangeArgument,
@@ -30,9 +29,7 @@ from bot.cli.options import (
     command_settings,
     run_in_app,
 )
-from bot.cli.terminal import indent_lines
 from bot.cli.views import change as view
-from bot.cli.views.change import STYLES
 from bot.core.change.applied_state import Persistence
 from bot.core.change.approval import (
     ChangeRecord,
@@ -40,18 +37,15 @@ from bot.core.change.approval import (
     Decision,
     Declined,
     approve_change,
-    awaits_recheck,
-    is_in_progress,
 )
 from bot.core.change.change import CHANGE_ID
 from bot.core.change.policy import Policy
 from bot.core.change.sequence import overall_risk
-from bot.core.change.state_index import may_become_permanent
-from bot.core.change.wording import describe_persistence, describe_result_note, label_steps
+from bot.core.change.wording import label_steps
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Host
 from bot.core.people import AccountStatus
-from bot.core.status.change import ChangeStatus, Phase, Records, change_status, describe_wait
+from bot.core.status.change import ChangeStatus, Records, change_status, describe_wait
 from bot.core.text import format_count, sanitize_text
 from bot.core.timestamps import humanize_timestamps
 from bot.engine.change.lasting.search import list_by_persistence
@@ -67,7 +61,6 @@ T = TypeVar("T")
 changes = typer.Typer(no_args_is_help=True, help="List and show changes: proposed, approved, applied or refused.")
 cli.add_typer(changes, name="changes", rich_help_panel="Change")
 
-EXIT_UNKNOWN = 3
 MAX_CHOICES = 10
 
 
@@ -187,7 +180,7 @@ def settle(
         return await app.change_service.wait_until_settled(decision.record.change.id), ""
 
     record, refusal = run_reconciled(work, inventory=inventory, playbooks=playbooks, state=state)
-    _report_result(record, refusal, output, success_state=ChangeState(outcome))
+    report_result(record, refusal, output, success_state=ChangeState(outcome))
 
 
 def run_reconciled(work: UserWork[T], *, read_only: bool = False, **paths: Any) -> T:
@@ -251,7 +244,7 @@ def approve(
             return settled_record, ""
 
     record, refusal = run_reconciled(work, **paths)
-    _report_result(record, refusal, output, related_records=related_records)
+    report_result(record, refusal, output, related_records=related_records)
 
 
 async def _wait_with_progress(app: "App", change_id: str) -> ChangeRecord:
@@ -335,7 +328,7 @@ def deny(
         state=state,
     )
     refusal = decision.reason if isinstance(decision, Declined) else ""
-    _report_result(decision.record, refusal, output, success_state=ChangeState.DENIED)
+    report_result(decision.record, refusal, output, success_state=ChangeState.DENIED)
 
 
 @cli.command("rollback", rich_help_panel="Change")
@@ -370,7 +363,7 @@ def revert(
         playbooks=playbooks,
         state=state,
     )
-    _report_result(record, "", output, success_state=ChangeState.PENDING)
+    report_result(record, "", output, success_state=ChangeState.PENDING)
 
 
 async def _choose_rollback(app: "App", words: Sequence[str]) -> tuple[str, str]:
@@ -387,92 +380,3 @@ async def _choose_rollback(app: "App", words: Sequence[str]) -> tuple[str, str]:
         lines = "".join(f"\n  {offer.id}  {sanitize_text(label_steps(offer))}" for offer in offers[:MAX_CHOICES])
         raise RequestError(f"{len(offers)} changes match. Add `last` or a word of the title, or give an ID:{lines}")
     return offers[0].id, command.target if offers[0].id in choices.partial_ids else ""
-
-
-def _report_result(
-    record: ChangeRecord,
-    refusal: str,
-    output: Format,
-    *,
-    success_state: ChangeState = ChangeState.DONE,
-    related_records: Mapping[str, ChangeRecord] = MappingProxyType({}),
-) -> None:
-    status = change_status(record, related_records, datetime.now(UTC))
-    if output is Format.JSON:
-        terminal.print_json({**build_change_document(status), "refused": refusal or None})
-    else:
-        out = terminal.stdout()
-        line = Text.assemble((record.change.id, "bold"), " ", (str(record.state), STYLES.get(record.state, "")))
-        reason = refusal or record.reason
-        if reason:
-            line.append(f": {humanize_timestamps(sanitize_text(reason, 600), terminal.today())}")
-        out.print(line)
-        if record.effect_note:
-            out.print(indent_lines(Text(view.describe_effect(record))))
-        if awaits_recheck(record):
-            out.print(indent_lines(Text(f"recheck: {view.describe_recheck(record, terminal.today())}")))
-        if record.state is ChangeState.DONE and (result_note := describe_result_note(record.change)):
-            out.print(indent_lines(Text(f"note: {sanitize_text(result_note, 600)}")))
-        if record.state is ChangeState.DONE and (persistence_note := describe_persistence(record.change)):
-            out.print(indent_lines(Text(f"not persistent: {sanitize_text(persistence_note, 600)}")))
-        if may_become_permanent(record) and not record.change.reverts:
-            out.print(indent_lines(Text(f"to make it permanent: netdiag changes persist {record.change.id}")))
-        if record.change.reverts:
-            out.print(Group(*view.rollback_scope_lines(record)))
-        if record.state is ChangeState.PENDING and not refusal:
-            out.print(indent_lines(Text(sanitize_text(f"{record.change.host}: {label_steps(record.change)}", 600))))
-            approval_note = f"needs {record.approval}, {len(record.votes)} so far"
-            out.print(Text(f"  {approval_note}: netdiag approve {record.change.id}"))
-        if is_in_progress(record):
-            pending_note = (
-                f"the remaining steps have not finished: netdiag changes show {record.change.later[0].change}"
-            )
-            out.print(indent_lines(Text(pending_note)))
-        if record.follow_up:
-            next_step_note = f"next step: {view.describe_action(record)}netdiag approve {record.follow_up}"
-            out.print(indent_lines(Text(next_step_note)))
-        if status.hosts:
-            out.print(indent_lines(Text(f"{status.progress_text}: {view.describe_hosts(status, terminal.today())}")))
-        out.print(Group(*view.output_lines(record), *view.settling_lines(record)), crop=False)
-    if refusal or Phase.DOWN in (status.phase, *(host.phase for host in status.hosts)):
-        raise typer.Exit(EXIT_NOT_DONE)
-    if record.state is ChangeState.PENDING:
-        raise typer.Exit(0)
-    if record.state == success_state:
-        other_changed_count = sum(host.changed for host in status.hosts[1:])
-        is_complete = not is_in_progress(record) and other_changed_count >= len(record.change.others)
-        raise typer.Exit(0 if is_complete else EXIT_NOT_DONE)
-    raise typer.Exit(EXIT_UNKNOWN if record.state is ChangeState.UNKNOWN else EXIT_NOT_DONE)
-
-
-def build_change_document(status: ChangeStatus) -> dict[str, object]:
-    record = status.record
-    change = status.record.change
-    return {
-        "change": change.id,
-        "state": record.state,
-        "reason": record.reason,
-        "host": change.host,
-        "action": change.action,
-        "with": dict(change.with_),
-        "summary": change.plan.summary,
-        "say": change.say,
-        "keep": describe_persistence(change),
-        "risk": overall_risk(change),
-        "digest": record.digest,
-        "requester": change.requester,
-        "votes": [vote.person for vote in record.votes],
-        "approval": record.approval,
-        "created": change.created,
-        "expires": change.expires,
-        "readback": dict(record.readback),
-        "effect": record.effect,
-        "effect_note": record.effect_note,
-        "follow_up": record.follow_up,
-        "reverts": change.reverts,
-        "others": [other.model_dump() for other in change.others],
-        **({"skipped": list(change.skipped)} if change.skipped else {}),
-        **({"left_out": list(change.left_out)} if change.left_out else {}),
-        "later": [{"change": step.change, "action": step.action, "with": dict(step.with_)} for step in change.later],
-        **status.document(),
-    }

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from bot.cli import terminal
-from bot.cli.change.changes import build_change_document, changes, run_reconciled
+from bot.cli.change.changes import changes, run_reconciled
+from bot.cli.change.result import build_change_document
 from bot.cli.options import ChangeArgument, Format, FormatOption, InventoryOption, PlaybooksOption, StateOption
 from bot.cli.views import change as view
 from bot.core.change.applied_state import Persistence
