@@ -35,6 +35,7 @@ from bot.probes.failing_flows.outages import (
 from bot.probes.failing_flows.place import NamespaceScope
 from bot.probes.failing_flows.rows import SKIP_REASONS, NamespaceRows, ObservedPackets, UnrepliedEntries, parse_rows
 from bot.probes.failing_flows.script import GATHER, SCRIPT
+from bot.probes.failing_flows.startup import downgrade_startup_polling
 from bot.probes.kernel_tables import KernelTablesFacts
 from bot.probes.netns import get_engines, get_namespaces, label_namespaces
 from bot.probes.silent_peers import SilentPeersFacts
@@ -115,6 +116,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
     )
     failing_destinations = {(flow.to, flow.port) for flow in flows}  # sockets and conntrack entries are better evidence
     flows += (flow for flow in unanswered_flows if (flow.to, flow.port) not in failing_destinations)
+    flows = downgrade_startup_polling(flows, rows_by_netns, known_namespaces, readings[-1].uptime)
     unseen = explain_inaccessible("the connections", inaccessible_netns, labels)
     unseen += _explain_skipped(rows_by_netns, labels)
     return FailingFlowsFacts(
