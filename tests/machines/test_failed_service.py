@@ -67,6 +67,7 @@ def test_sweeps_report_only_the_services_that_should_be_running(machine: Machine
     machine.sh("systemctl stop stopped deployed temporary; systemctl kill -s KILL killed")
     machine.sh("sed -i s/8204/8304/ /etc/systemd/system/moved.service; systemctl disable --now retired")
     machine.sh("systemctl restart moved")
+    machine.wait_until("ss -Hltn | grep -q :8304")
     assert list_down() == dict.fromkeys(("stopped", "killed", "deployed"), "info")
     machine.sh("systemctl start deployed")
     sweep()
@@ -81,4 +82,5 @@ def test_sweeps_report_only_the_services_that_should_be_running(machine: Machine
     assert results["stopped.service"]["state"] == "done", results
     assert controller.run(f"curl -fsS -m 5 -o /dev/null http://{machine.address}:8200/").status == 0
     assert results["killed.service"]["effect"] != "resolved", "it runs, but has not opened its port"
-    assert list_down() == {}
+    assert list_down() == {"killed": "critical"}
+    assert not netdiag.diagnose(machine)["proposals"], "another restart would not help"

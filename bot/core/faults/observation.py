@@ -19,8 +19,8 @@ from bot.core.faults.fault import (
 from bot.core.lean_model import empty_mapping, intern_value
 from bot.core.report.events import COUNT_KEY, describe_event
 from bot.core.report.order import reasons_for_unknown, root_causes, symptoms_of
-from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, Severity
-from bot.core.report.subject import describe_subject
+from bot.core.report.report import SERVICE_DOWN, SEVERITY_RANK, Finding, HostReport, Severity
+from bot.core.report.subject import NAMESPACE, PROCESS, describe_subject
 from bot.core.text import sanitize_text
 
 
@@ -193,13 +193,26 @@ def _is_gone(fault: Fault, report: HostReport, checked_scope: CheckedScope) -> b
     if fault.id == CHECKS_UNKNOWN:
         probes = {part.probe for part in report.coverage}
         return _was_all_read(fault, "probes", probes) and _was_all_read(fault, "playbooks", checked_scope.playbooks)
-    if fault.fingerprint in report.unclear or not _is_in_scope(fault, checked_scope):
+    if fault.fingerprint in report.unclear or not _is_in_scope(fault, checked_scope) or _is_server_down(fault, report):
         return False
     if any((part.playbook, part.id) == (fault.playbook, fault.id) for part in report.undecided):
         return False
     was_checked = fault.id in report.cleared or any(accepted.id == fault.id for accepted in report.expected)
     return was_checked or any(
         (finding.playbook, finding.id) == (fault.playbook, fault.id) for finding in report.findings
+    )
+
+
+def _is_server_down(fault: Fault, report: HostReport) -> bool:
+    """A fault of a listener vanishes with its server, which is no recovery."""
+    if fault.id == SERVICE_DOWN or fault.subject.get(NAMESPACE, "host") != "host":
+        return False
+    port = fault.subject.get("port") or fault.subject.get("local", "").rpartition(":")[2]
+    return any(
+        fault.subject.get(PROCESS) == finding.scope.get("program")
+        or port in map(str, finding.evidence.get("ports", ()))
+        for finding in report.findings
+        if finding.id == SERVICE_DOWN
     )
 
 

@@ -24,6 +24,9 @@ class Severity(StrEnum):
     INFO = "info"
 
 
+SERVICE_DOWN = "service-down"
+"""The finding that makes others vanish without a recovery, because their server is gone."""
+
 SEVERITY_RANK = {Severity.CRITICAL: 0, Severity.WARNING: 1, Severity.INFO: 2}
 
 

@@ -11,6 +11,7 @@ from bot.core.report import order
 from bot.core.report.coverage import describe_coverage
 from bot.core.report.events import list_earlier_events
 from bot.core.report.report import (
+    SERVICE_DOWN,
     SEVERITY_RANK,
     AcceptedFinding,
     Finding,
@@ -293,6 +294,8 @@ def find_cleared_symptoms(verdict: Verdict, report: Report) -> frozenset[Finding
 
 
 def _is_absent(finding_id: str, fingerprint: str, host: HostReport) -> bool:
+    if finding_id != SERVICE_DOWN and any(finding.id == SERVICE_DOWN for finding in host.findings):
+        return False  # a fingerprint does not say whether the finding was about that service
     findings: tuple[Finding | AcceptedFinding, ...] = (*host.findings, *host.expected)
     matching_findings = [finding for finding in findings if finding.id == finding_id]
     is_undecided = fingerprint in host.unclear or any(part.id == finding_id for part in host.undecided)

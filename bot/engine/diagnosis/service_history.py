@@ -10,7 +10,13 @@ from bot.probes import listen_queues, unit_states
 from bot.probes._listings import queues
 from bot.probes.failing_flows import PROBE
 from bot.probes.failing_flows.facts import FailingFlowsFacts, StoppedService
-from bot.probes.failing_flows.services import ServiceMemory, is_available, judge_service
+from bot.probes.failing_flows.services import (
+    ServiceMemory,
+    has_listener,
+    is_running,
+    is_socket_activated,
+    judge_service,
+)
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.units import UnitsFacts
 
@@ -27,7 +33,10 @@ async def compare_services(reader: VariantReader, host: Host, snapshot: Snapshot
     memory = ServiceMemory.model_validate(previous.memory[MEMORY_KEY] if previous else {})
     units = snapshot.facts("units")
     sockets: Facts | Unknown | None = snapshot.facts("listen_queues")
-    are_running = all(isinstance(units, UnitsFacts) and is_available(name, units) for name in memory.ports_by_unit)
+    are_running = not memory.reported and all(
+        isinstance(units, UnitsFacts) and (is_running(name, units) or is_socket_activated(name, units))
+        for name in memory.ports_by_unit
+    )
     if not are_running and listen_queues.PROBE.name not in snapshot.outcomes:  # a run of this playbook alone
         sockets = await run_variant(reader, host, listen_queues.PROBE)
     stopped: list[StoppedService] | None = [] if are_running else None
@@ -39,10 +48,13 @@ async def compare_services(reader: VariantReader, host: Host, snapshot: Snapshot
             listing = await run_variant(reader, host, queues.PROBE)
             known_listing = listing if isinstance(listing, queues.QueueListing) else None
             memory = memory.add_owners(known_listing, listeners[0].netns, units, now)
-        suspects = [name for name in memory.list_missing(ports) if not is_available(name, units)]
+        suspects = [name for name in memory.list_missing(ports) if not is_socket_activated(name, units)]
         seconds = now - previous.taken.timestamp() if previous else 0.0
         stopped = await _read_stopped(reader, host, suspects, memory, seconds) if suspects else []
-        memory = memory.advance(ports, suspects if stopped is None else [service.unit for service in stopped])
+        if stopped and any(is_running(service.unit, units) or service.running for service in stopped):
+            stopped = await _omit_listening(reader, host, stopped, units)
+        if stopped is not None:
+            memory = memory.advance(ports, {service.unit: service.confirmed for service in stopped})
     facts = snapshot.facts(PROBE.name)
     if isinstance(facts, FailingFlowsFacts) and stopped != []:
         facts = facts.model_copy(update={"stopped_services": stopped})
@@ -55,6 +67,15 @@ async def _read_stopped(
     reader: VariantReader, host: Host, names: list[str], memory: ServiceMemory, seconds: float
 ) -> list[StoppedService] | None:
     states = await run_variant(reader, host, unit_states.PROBE)
-    if not isinstance(states, unit_states.UnitStatesFacts):
+    if not isinstance(states, unit_states.UnitStatesFacts) or states.started_at_boot is None:
         return None
     return [service for name in names if (service := judge_service(name, memory, states, seconds))]
+
+
+async def _omit_listening(
+    reader: VariantReader, host: Host, services: list[StoppedService], units: UnitsFacts
+) -> list[StoppedService] | None:
+    listing = await run_variant(reader, host, queues.PROBE)
+    if not isinstance(listing, queues.QueueListing):
+        return None
+    return [service for service in services if not has_listener(service, listing, units)]

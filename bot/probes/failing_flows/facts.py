@@ -309,7 +309,7 @@ class LimitedTransfer(DerivedFacts):
 
 
 class StoppedService(Facts):
-    """A service that earlier visits saw listening. It starts at boot, but is not running."""
+    """A service that earlier visits saw listening. It starts at boot, but has no listener now."""
 
     unit: str
     """Its name, as its manager has it."""
@@ -321,6 +321,8 @@ class StoppedService(Facts):
     """Completes a sentence about it: "was stopped", "has failed (signal 9)", "is not running"."""
     confirmed: bool
     """Whether it has been down for two minutes, or since the previous visit. Otherwise this may be a deploy."""
+    running: bool = False
+    """Whether it was started again, but has not opened a port."""
 
 
 class FailingFlowsFacts(PartialFacts, DerivedFacts):

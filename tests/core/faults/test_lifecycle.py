@@ -194,6 +194,22 @@ def test_fault_is_gone_only_if_the_visit_could_have_detected_it(reason, expected
     assert observe_faults(expected, asked, [FAULT]).absent == (frozenset({"f1"}) if gone else frozenset())
 
 
+@pytest.mark.parametrize(
+    ("subject", "gone"),
+    [
+        ({"local": "0.0.0.0:443", "namespace": "host"}, False),
+        ({"process": "nginx"}, False),
+        ({"local": "0.0.0.0:6379", "process": "redis-server"}, True),
+        ({"local": "0.0.0.0:80", "process": "nginx", "namespace": "web/shop"}, True),
+    ],
+)
+def test_a_fault_is_not_resolved_by_the_death_of_its_server(subject, gone):
+    details = {"scope": {"program": "nginx", "port": 80}, "evidence": {"ports": [80, 443]}}
+    outage = make_finding("service-down", fingerprint="f2").model_copy(update=details)
+    fault = FAULT.model_copy(update={"subject": subject})
+    assert bool(observe_faults(make_report(outage, healthy=("backlog-capped",)), FULL_SCOPE, [fault]).absent) is gone
+
+
 def test_fault_found_with_parameters_is_not_cleared_by_other_parameters() -> None:
     port = CheckedScope({"listen-queue": {"port": "443"}})
     observed_fault = observe_faults(make_report(make_finding()), port, ()).observed_faults["f1"]
