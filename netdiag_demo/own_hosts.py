@@ -10,7 +10,10 @@ from pathlib import Path
 
 from netdiag_demo.fleet.inventory_files import write_sweeps, write_yaml
 
-NOTICE = "These hosts are real. The simulator has no login, so nobody here can approve a change or make a private read."
+NOTICE = (
+    "These hosts are real. The simulator has no login, so its users are not in policy.yaml: "
+    "nobody here can approve a change, or use tail or show config."
+)
 _APPROVER = "your-approvers"
 
 

@@ -273,6 +273,8 @@ def _check_old_value(key: str, namespace: Namespace, old: str | None) -> str | R
 
 def _read_known_key(key: str, namespace: Namespace, values: SysctlFacts, snapshot: Snapshot) -> str | Refused:
     old = _find_current_value(snapshot, namespace.id, key)
+    if old is None and key in KEYS and values.namespaces.get(namespace.id):
+        return Refused(f"{key} does not exist {describe_namespace(namespace.label)}, or is not readable there")
     if old is None:
         # Only an interface can be misspelled, because the key has a safe range.
         suggestion = suggest_name(key, values.namespaces.get(namespace.id, {})) if find_interface(key) else ""

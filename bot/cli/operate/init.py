@@ -308,6 +308,7 @@ def _check_setup(
 ) -> int:
     """Run `netdiag doctor` on the hosts that are set up, print the next step, and return the exit status."""
     from bot.app import check_hosts  # noqa: PLC0415
+    from bot.app.doctor_rules import check_rules  # noqa: PLC0415
     from bot.cli.operate.doctor import doctor  # noqa: PLC0415
 
     def format_target(names: Sequence[str]) -> str:
@@ -348,6 +349,11 @@ def _check_setup(
     elif exit_code or hosts_without_key:
         terminal.print_line("Next step: fix what is listed above, then run `netdiag init` again.")
     else:
+        if setup.rules_file.exists() and any(row.state == "skipped" for row in check_rules(access_results)):
+            terminal.print_line(
+                f"Some services cannot be restarted yet. Add their `allow` lines above to {setup.rules_file.name}, "
+                "and install the gate again."
+            )
         terminal.print_line(f"Optional: `tail` and `show HOST config` need `{LIMITS_LINE}` in a host's {LIMITS_PATH}.")
         terminal.print_line("Next step: run a diagnosis with `netdiag diagnose all`.")
     if exit_code:

@@ -10,6 +10,7 @@ from pydantic import ValidationError
 from bot.core.change import approval, wording
 from bot.core.change.action import Refused
 from bot.core.change.approval import OPEN_STATES, Admission, ChangeRecord, Conditions, Transitioned
+from bot.core.change.approval.votes import raise_tuning_risk
 from bot.core.change.change import Change, FollowUp, LaterStep, Plan, list_expected_steps, number_steps
 from bot.core.change.host_program import compose_apply_program, compose_confirm_program
 from bot.core.change.policy import (
@@ -111,7 +112,7 @@ async def _draft_from_plan(context: ChangeContext, request: ProposalRequest, pla
         draft = _add_later_steps(context, request, _build_draft(context, request, plan, conditions.policy), conditions)
         if isinstance(draft, Refused):
             return refused_proposal(request, draft.reason, plan)
-        draft = note_rollback_refusal(context, draft, conditions)
+        draft = note_rollback_refusal(context, raise_tuning_risk(draft, conditions.policy), conditions)
         preflight_error = None if request.hold_reason else await find_preflight_error(context, request.host, draft)
     except (ConfigError, StoreUnavailable, ValueError) as error:
         return refused_proposal(request, str(error), plan)

@@ -131,7 +131,9 @@ class ReadinessWatch:
         for workload, readings in self._readings.items():
             listeners = readings[-1].listeners.keys()
             if confirmed := [listener for listener in listeners & accepting if listener.protocol != "udp"]:
-                parts.append(f"{workload} is accepting connections on {name_listeners(confirmed)}")
+                others = [listener for listener in listeners - set(confirmed) if listener.protocol == "tcp"]
+                rest = f" (also listening on {name_listeners(others)})" if others else ""
+                parts.append(f"{workload} is accepting connections on {name_listeners(confirmed)}{rest}")
             elif listeners:
                 parts.append(f"{workload} is listening on {name_listeners(listeners)}")
             else:

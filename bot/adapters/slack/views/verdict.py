@@ -204,14 +204,14 @@ def _resolved_blocks(resolved_causes: Sequence[_CauseStep], open_count: int) -> 
         outcome = cause.relief or "fixed"
     headline = f"{name_hosts(cause.hosts)}: {outcome}"
     lines = [text_line(text_run(step.text))] if step.text else []
-    if not (step.text and cause.relief):
+    if not cause.relief:  # otherwise the heading has said it
         lines.insert(0, bold_line("Resolved: ", text_run(f"{cause.harm}.")))
     card_url = next((fix.card for fix in cause.fixes if fix.card), "")
     if step.persistence_note and card_url:
         lines.append(bold_line("Not persistent: ", text_link(card_url, "its card"), " says how to make it permanent."))
     elif step.persistence_note:
         lines.append(bold_line("Not persistent: ", "see the thread for how to make it permanent."))
-    blocks = [rich_text_block(*lines)]
+    blocks = [rich_text_block(*lines)] if lines else []
     if other_causes:
         blocks.append(_cause_list("Also resolved", other_causes, show_hosts=True))
     brief = _format_still_open_count(open_count) if open_count else step.brief

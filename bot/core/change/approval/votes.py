@@ -24,7 +24,7 @@ def required_approval(change: Change, conditions: Conditions) -> ApprovalRequire
     if conditions.host.name != change.host:
         return PolicyDenial(f"the change is for {change.host}, not for {conditions.host.name}")
     requirements = []
-    for action, risk, reversible in list_risks(_raise_tuning_risk(change, conditions.policy)):
+    for action, risk, reversible in list_risks(raise_tuning_risk(change, conditions.policy)):
         requirement = policy_rules.find_requirement(
             conditions.policy, conditions.host, risk, reversible=reversible, action=action
         )
@@ -39,7 +39,7 @@ def required_approval(change: Change, conditions: Conditions) -> ApprovalRequire
     return policy_rules.combine_requirements(conditions.policy, requirements)
 
 
-def _raise_tuning_risk(change: Change, policy: Policy) -> Change:
+def raise_tuning_risk(change: Change, policy: Policy) -> Change:
     """A new safe range must not move a key to a weaker rule of an existing policy, not even for its rollback."""
     if policy.tuning_sysctls:
         return change
@@ -47,7 +47,8 @@ def _raise_tuning_risk(change: Change, policy: Policy) -> Change:
     def judge(step: Change | LaterStep) -> Plan:
         if step.action != "sysctl.set" or TUNING_KEYS.isdisjoint(read_settings(step.with_)):
             return step.plan
-        return step.plan.model_copy(update={"risk": Risk.HIGH, "undo": None})
+        undo = step.plan.undo and step.plan.undo.model_copy(update={"risk": Risk.HIGH})
+        return step.plan.model_copy(update={"risk": Risk.HIGH, "undo": undo})
 
     later = tuple(step.model_copy(update={"plan": judge(step)}) for step in change.later)
     return change.model_copy(update={"plan": judge(change), "later": later})
@@ -260,7 +261,7 @@ def may_requester_vote(record: ChangeRecord, policy: Policy) -> bool:
 
 
 def _allows_own_risk(change: Change, policy: Policy) -> bool:
-    return policy_rules.may_approve_own(policy, strictest_risk(_raise_tuning_risk(change, policy)))
+    return policy_rules.may_approve_own(policy, strictest_risk(raise_tuning_risk(change, policy)))
 
 
 def _allows_owner(record: ChangeRecord, policy: Policy) -> bool:

@@ -1,2 +1,2 @@
 with: {netns: "4026532414", key: net.ipv4.tcp_mem, value: "1 2 3"}
-refused: "was not read in shop"
+refused: "does not exist in shop"
