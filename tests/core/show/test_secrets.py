@@ -1,6 +1,15 @@
 """Secrets are masked in the formats that servers use, and the rest of a line stays readable."""
 
+import html
+import json
+import shlex
+from pathlib import Path
+from urllib.parse import quote, quote_plus
+
 import pytest
+import yaml
+from hypothesis import given
+from hypothesis import strategies as st
 
 from bot.core.show.secrets import mask_config_lines, mask_log_lines, mask_variables
 
@@ -116,3 +125,68 @@ def test_only_the_login_of_a_proxy_is_masked() -> None:
         "ALL_PROXY=***@proxy",
         "no_proxy=.corp,10.0.0.0/8",
     ]
+
+
+CASES = yaml.safe_load(Path(__file__).with_name("secrets.yaml").read_text())
+MASK_BY_KIND = {"config": mask_config_lines, "log": mask_log_lines}
+
+
+def mask(kind, text):
+    return "\n".join(MASK_BY_KIND[kind](text.split("\n")))
+
+
+@pytest.mark.parametrize("case", CASES["secrets"], ids=lambda case: case["server"])
+def test_no_part_of_a_servers_secret_is_shown(case):
+    secret, masked = case["secret"], mask(case["kind"], case["text"])
+    parts = [secret[start : start + 4] for start in range(len(secret) - 3)]
+    assert [part for part in parts if part in masked and part not in case["text"].replace(secret, "")] == []
+
+
+@pytest.mark.parametrize("case", CASES["useful"], ids=lambda case: case["server"])
+def test_what_the_reader_came_for_is_kept(case):
+    assert [text for text in case["keep"] if text not in mask(case["kind"], case["text"])] == []
+
+
+def escape(text, characters, template):
+    return "".join(
+        template.format(character, ord(character)) if character in characters else character for character in text
+    )
+
+
+QUOTINGS = {
+    "json": lambda name, secret: json.dumps({name: secret, "n": 1}),
+    "python": lambda name, secret: f"{name} = {secret!r}",
+    "tuple": lambda name, secret: repr((name, secret)),
+    "list": lambda name, secret: json.dumps({name: [secret, secret]}),
+    "shell": lambda name, secret: f"run --{name}={shlex.quote(secret)}",
+    "backslashes": lambda name, secret: f"{name}=" + escape(secret, " \"'\\`", "\\{0}"),
+    "sql": lambda name, secret: f"{name} '{escape(secret, chr(39), '{0}{0}')}'",
+    "form": lambda name, secret: f"user=ann&{name}={quote_plus(secret)}",
+    "xml": lambda name, secret: f"<{name}>{html.escape(secret)}</{name}>",
+    "url": lambda _name, secret: f"redis://ann:{quote(secret, safe='')}@db-1/",
+    "redis-cli": lambda _name, secret: shlex.join(["redis-cli", "-a", secret, "ping"]),
+    "mysql": lambda _name, secret: shlex.join(["mysql", f"-p{secret}"]),
+    "arguments": lambda _name, secret: json.dumps(["curl", "-u", f"ann:{secret}"]),
+}
+ENCODINGS = {
+    "plain": str,
+    "json": json.dumps,
+    "json twice": lambda text: json.dumps(json.dumps(text)),
+    "nginx": lambda text: escape(text, '"\\', "\\x{1:02X}"),
+    "unicode": lambda text: escape(text, "\"'\\<>&=", "\\u{1:04x}"),
+    "percent": lambda text: quote(text, safe=""),
+    "percent twice": lambda text: quote(quote(text, safe="")),
+    "html": html.escape,
+    "haproxy": lambda text: escape(text, " \"'\\#", "\\{0}"),
+}
+
+
+@pytest.mark.parametrize("quoting", QUOTINGS)
+@given(
+    name=st.sampled_from(["password", "apiKey", "X-Auth-Token", "DB_SECRET"]),
+    symbols=st.text(" \"'\\`,;:&%#@/=()[]{}<>$ü", max_size=4),
+)
+def test_a_secret_is_masked_in_every_quoting_and_encoding(quoting, name, symbols):
+    statement = QUOTINGS[quoting](name, f"ZQJ{symbols}ZQJ")
+    lines = [(kind, f"body {encode(statement)}") for encode in ENCODINGS.values() for kind in MASK_BY_KIND]
+    assert [(kind, line, mask(kind, line)) for kind, line in lines if "ZQJ" in mask(kind, line)] == []

@@ -1,0 +1,44 @@
+"""Masks the passwords, tokens and keys in lines of logs and configuration files.
+
+A line is decoded first. A secret is then recognized by its name, by the directive or option before it, or by its form.
+"""
+
+import re
+from collections.abc import Iterable, Iterator
+
+from bot.core.show.secrets import messages
+from bot.core.show.secrets.commands import find_directive_values, find_option_values
+from bot.core.show.secrets.decoding import Line, Span
+from bot.core.show.secrets.forms import find_forms, mask_key_blocks
+from bot.core.show.secrets.harmless import find_unsafe_words
+from bot.core.show.secrets.settings import SettingScanner
+from bot.core.url_credentials import HIDDEN, hide_credentials
+
+
+def mask_log_lines(lines: Iterable[str]) -> Iterator[str]:
+    for line in _decode(lines):
+        yield _mask(line, messages.find_secrets(line))
+
+
+def mask_config_lines(lines: Iterable[str]) -> Iterator[str]:
+    scanner = SettingScanner()
+    for line in _decode(lines):
+        yield _mask(line, scanner.find_secrets(line))
+
+
+def mask_variables(lines: Iterable[str]) -> Iterator[str]:
+    """A proxy's login ends at the last "@", whatever it contains."""
+    for line in _decode(re.sub(r"(?s)^(\w+=(?:[\w+]+://)?).*@", rf"\1{HIDDEN}@", text) for text in lines):
+        yield line.hide(find_forms(line))
+
+
+def _decode(lines: Iterable[str]) -> Iterator[Line]:
+    """Logins in URLs go first, because masking a part of one would hide where it ends."""
+    return (Line.decode(hide_credentials(text) if "://" in text else text) for text in mask_key_blocks(lines))
+
+
+def _mask(line: Line, named_secrets: Iterable[Span]) -> str:
+    directive_values = (span for start in find_directive_values(line) for span in find_unsafe_words(line, start))
+    return hide_credentials(
+        line.hide([*named_secrets, *directive_values, *find_option_values(line), *find_forms(line)])
+    )
