@@ -42,6 +42,7 @@ class SocketConnection:
         self._on_hello = on_hello
         self.ready = asyncio.Event()
         self.connections = 0
+        self._greeted_session: object = None
 
     @property
     def client(self) -> Any:
@@ -58,6 +59,7 @@ class SocketConnection:
             # Slack sends each payload to only one connection. The others may be another bot, a stolen token, or this
             # bot's own earlier connections: Slack keeps counting one whose close never reached it.
             log.warning("slack.shared", connections=self.connections)
+        self._greeted_session = self.client.current_session
         self.ready.set()
 
     async def run(self) -> None:
@@ -71,6 +73,8 @@ class SocketConnection:
             if not await self._handler.client.is_connected():
                 self.ready.clear()
                 self._handler.client.wss_uri = None
+            elif self._greeted_session is self.client.current_session:
+                self.ready.set()  # a late pong is followed by no new hello
 
     async def connected(self) -> bool:
         """Whether Slack has sent its hello and the connection still answers pings."""

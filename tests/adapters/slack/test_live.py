@@ -636,6 +636,20 @@ async def test_run_form_validates_input_and_shows_the_equivalent_command(bot: Bo
     assert (await bot.card("c10aaaa")).channel == "C0NETOPS"
 
 
+async def test_a_mention_event_without_a_mention_is_ignored(bot: Bot) -> None:
+    event = {"user": "U1", "channel": "C1", "ts": "1.0"}
+    read = bot.front._listener._read_mention
+    assert await read(event | {"text": "<@U2> node-3"}, "T1") is None
+    assert await read(event | {"text": f"<@{bot.slack.state.app.user_id}> node-3"}, "T1")
+
+
+async def test_the_bot_is_ready_again_after_a_late_pong(bot: Bot) -> None:
+    socket = bot.front._socket
+    socket.ready.clear()  # as the check does while a pong is overdue
+    await bot.slack.wait_until(socket.ready.is_set, 60)
+    assert await socket.connected()
+
+
 async def test_empty_mention_offers_the_form(bot: Bot) -> None:
     await bot.slack.post_as("alice", "#netops", "@netdiag")
     [root] = bot.slack.messages("#netops")

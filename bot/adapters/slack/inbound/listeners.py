@@ -148,7 +148,9 @@ class SlackListeners:
         return await admit_job(self.inbox, job) if job else (None, False)
 
     async def _read_mention(self, event: Body, team: str) -> Job | None:
-        if event.get("bot_id") or not event.get("user"):
+        # Slack is reported to send this event also for later replies in a thread.
+        is_mentioned = re.search(rf"<@{re.escape(self.api.me.user)}[|>]", str(event.get("text")))
+        if event.get("bot_id") or not event.get("user") or not is_mentioned:
             log.info("slack.mention.ignored", bot=event.get("bot_id"))
             return None
         ts = str(event.get("ts", ""))
