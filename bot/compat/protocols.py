@@ -59,6 +59,7 @@ ADDED_METHODS: dict[str, dict[str, Callable[..., object]]] = {
         "record_config": _discard,
         "totals": _return_empty_dict,
     },
+    "bot.engine.ports.store:StorePort": {"find_value_keys": _return_empty_dict},
 }
 """The default for each method that was added to a released protocol."""
 

@@ -1,6 +1,7 @@
 """An in-memory store with the same contract as the real one (see tests/adapters/store/test_contract.py)."""
 
 import asyncio
+import json
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
@@ -160,6 +161,9 @@ class MemoryStore:
         for (kind, key), value in stored.items():
             await self.put_value(kind, key, value)
         return stored
+
+    async def find_value_keys(self, kind: str, text: str) -> Sequence[ValueKey]:
+        return [key for key, value in self.memory.items() if key[0] == kind and text in json.dumps(value)]
 
     async def list_recent_values(self, kind: str, *, since: datetime) -> Sequence[Mapping[str, Any]]:
         matches = sorted(

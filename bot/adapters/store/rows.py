@@ -50,6 +50,12 @@ async def fetch_recent_values(connection: AsyncConnection, kind: str, since: dat
     return [dict(json.loads(row["value"])) for row in await fetch_all(connection, query)]
 
 
+async def fetch_value_keys(connection: AsyncConnection, kind: str, text: str) -> Sequence[ValueKey]:
+    columns = tables.memory.c
+    query = select(columns.key).where(columns.kind == kind, columns.value.contains(text, autoescape=True))
+    return [(kind, row["key"]) for row in await fetch_all(connection, query)]
+
+
 def parse_entry(row: RowMapping, epoch: str) -> AuditEntry:
     body = row["body"]  # text if it was edited manually
     content = body if isinstance(body, bytes) else str(body).encode()

@@ -381,6 +381,10 @@ class Store:
         async with self._transactions.read() as connection:
             return await rows.fetch_recent_values(connection, kind, since)
 
+    async def find_value_keys(self, kind: str, text: str) -> Sequence[ValueKey]:
+        async with self._transactions.read() as connection:
+            return await rows.fetch_value_keys(connection, kind, text)
+
     async def read_halt_reason(self) -> str:
         file_reason = self._state_dir.halt_reason
         if file_reason is not None:

@@ -77,6 +77,9 @@ class StorePort(Protocol):
     async def list_recent_values(self, kind: str, *, since: datetime) -> Sequence[Mapping[str, Any]]:
         """The small values of a kind that were set at `since` or later, the oldest first."""
 
+    async def find_value_keys(self, kind: str, text: str) -> Sequence[ValueKey]:
+        """The keys of the small values of a kind whose JSON contains this text."""
+
     async def read_halt_reason(self) -> str:
         """The reason for the kill switch, or "". Read it just before the claim, the intent and sending."""
 

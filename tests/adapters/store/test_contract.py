@@ -212,6 +212,7 @@ async def test_the_recent_values_of_a_kind_are_found(store: StorePort) -> None:
     await store.put_value("alert-group", "g1", {"n": 1})
     await store.put_value("other", "g2", {"n": 2})
     hour = timedelta(hours=1)
+    assert [len(await store.find_value_keys("alert-group", text)) for text in ('"n"', "%")] == [1, 0]
     assert await store.list_recent_values("alert-group", since=START - hour) == [{"n": 1}]
     assert await store.list_recent_values("alert-group", since=START + 24 * 365 * hour) == []
 

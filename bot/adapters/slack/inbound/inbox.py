@@ -17,6 +17,7 @@ import structlog
 from pydantic import BaseModel, ConfigDict, Field
 
 from bot.adapters.slack.command import CommandWord
+from bot.adapters.slack.inbound.stored_job import omit_filter, remove_stored_filters
 from bot.core.durations import MINUTE
 from bot.core.timestamps import format_timestamp
 from bot.engine.lease import (
@@ -200,7 +201,10 @@ class Inbox:
             if value_key in values:
                 return {}
             open_jobs = OpenJobs.read(values).update(self._bot, self._clock.now(), add=[job.key])
-            return {value_key: {"kind": job.kind, "body": dict(job.body)}, OPEN_JOBS: open_jobs.model_dump()}
+            return {
+                value_key: omit_filter({"kind": job.kind, "body": dict(job.body)}),
+                OPEN_JOBS: open_jobs.model_dump(),
+            }
 
         if job.key in self._owned_jobs:
             return False
@@ -236,6 +240,8 @@ class Inbox:
 
         Raises StoreUnavailable.
         """
+        if not self._has_recovered:
+            await remove_stored_filters(self._store)
         value_keys = [OPEN_JOBS] if self._has_recovered else [OPEN_JOBS, LEGACY_OPEN_JOBS]
         finished_keys = self._list_done()
         checked_at = self._clock.now()
