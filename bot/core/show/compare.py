@@ -11,6 +11,8 @@ Identify = Callable[[Row], tuple[str, str] | None]
 
 _Values = Mapping[tuple[str, str], str]
 """A host's values by section and key, in the order of its rows."""
+_UNUSED_UNIT = {None, "inactive dead"}
+"""A unit that is stopped on some hosts, and not installed on the others."""
 
 
 def compare_hosts(hosts: Sequence[HostCounts], identify: Identify, *, is_ordered: bool = False) -> Comparison | None:
@@ -29,7 +31,7 @@ def compare_hosts(hosts: Sequence[HostCounts], identify: Identify, *, is_ordered
         section, key = item
         unread = [host for host in partial_hosts if item not in values_by_host[host]]
         known = {host: values.get(item) for host, values in values_by_host.items() if host not in unread}
-        if _differs_only_by_interface(key, set(known.values())):
+        if _differs_only_by_interface(key, set(known.values())) or set(known.values()) == _UNUSED_UNIT:
             continue
         value, *other_values = set(known.values())
         if other_values:

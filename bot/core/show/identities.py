@@ -5,6 +5,7 @@ import re
 from bot.core.report.counts import Row, format_cell
 
 _HOST_SPECIFIC_ROUTE_FIELD = re.compile(r" (?:src|expires|nhid) \S+")
+_COUNTDOWN = re.compile(r" expires (?:\d+(?:ms|[dhms]))+")
 _GENERATED_INTERFACE = re.compile(r"\b(?:veth|cali|lxc)[0-9a-f]{6,}")
 
 
@@ -14,7 +15,7 @@ def identify_by_first_word(row: Row) -> tuple[str, str]:
 
 
 def identify_by_text(row: Row) -> tuple[str, str]:
-    return str(row["text"]), ""
+    return _COUNTDOWN.sub("", str(row["text"])), ""
 
 
 def identify_interface(row: Row) -> tuple[str, str] | None:

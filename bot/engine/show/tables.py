@@ -82,7 +82,15 @@ def list_connections(listing: RowListing, selection: Selection) -> list[Row]:
         name_by_address = {address: other.name for other in others for address in other.list_addresses(rows)}
         host_by_address = name_by_address | dict(host_by_address)
         rows = mark_one_sided(rows, others, name_by_address)
-    return selection.filter(name_peers(rows, host_by_address))
+
+    def is_local(address: str) -> bool:
+        """An address without any connection may well be the host's, unless it is that of another one."""
+        ends = {
+            end for row in rows for end in ("local", "peer") if str(row[end]).rpartition(":")[0].strip("[]") == address
+        }
+        return "local" in ends or not (ends or address in host_by_address)
+
+    return selection.filter_listeners(name_peers(rows, host_by_address), "local", is_local)
 
 
 def bind_connections_probe(probe: Probe[Any], selection: Selection) -> Probe[Any]:
@@ -106,7 +114,8 @@ def list_queues(listing: queues.QueueListing, selection: Selection) -> list[Row]
         for queue in listing.queues
         if selection.includes(queue.netns)
     ]
-    return sorted(selection.filter(rows), key=partial(rank_row, CountedThing.QUEUES), reverse=True)
+    selected = selection.filter_listeners(rows, "listener", lambda _address: True)
+    return sorted(selected, key=partial(rank_row, CountedThing.QUEUES), reverse=True)
 
 
 def _split_key(selection: Selection) -> tuple[str, list[Term]]:

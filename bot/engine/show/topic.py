@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from bot.core.hosts.endpoint import Endpoint, parse_service
 from bot.core.report.counts import Row
 from bot.core.show.compare import Identify
 from bot.core.show.connections import OtherHost
@@ -39,6 +40,23 @@ class Selection:
 
     def filter(self, rows: Iterable[Row]) -> list[Row]:
         return select_rows(rows, self.terms, self.fields)
+
+    def filter_listeners(self, rows: Iterable[Row], key: str, is_local: Callable[[str], bool]) -> list[Row]:
+        """Like `filter`, but a listener on a wildcard address also has each local address that the filter names."""
+        endpoints = (parse_service(value) for term in self.terms if not term.is_negated for value in term.values)
+        addresses = [str(item.address) for item in endpoints if isinstance(item, Endpoint) and item.port is not None]
+        local_addresses = list(filter(is_local, addresses))
+        if not local_addresses:
+            return self.filter(rows)
+
+        def add_addresses(row: Row) -> Row:
+            bound, _, port = str(row[key]).rpartition(":")
+            served = [item for item in local_addresses if bound in ("*", "[::]" if ":" in item else "0.0.0.0")]  # noqa: S104
+            return {**row, key: " ".join([str(row[key]), *served, port])} if served else row
+
+        pairs = [(row, add_addresses(row)) for row in rows]
+        selected = set(map(id, self.filter(widened for _, widened in pairs)))
+        return [row for row, widened in pairs if id(widened) in selected]
 
     def includes(self, netns: str) -> bool:
         return self.netns in ("", netns)

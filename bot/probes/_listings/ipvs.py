@@ -109,7 +109,23 @@ def _parse_services(rows: Sequence[str], place: str, netns: str) -> list[ListedS
                 forward=server.forward,
             )
         )
-    return services
+    return _distinguish_families(services)
+
+
+def _distinguish_families(services: Sequence[ListedService]) -> list[ListedService]:
+    """IPv4 and IPv6 can use the same firewall mark, and /proc shows the family only in the real servers."""
+
+    def count_ipv6_excess(service: ListedService) -> int:
+        return sum(1 if server.real_server.startswith("[") else -1 for server in service.servers)
+
+    services_by_name: dict[str, list[ListedService]] = {}
+    for service in services:
+        services_by_name.setdefault(service.service, []).append(service)
+    named = []
+    for name, namesakes in services_by_name.items():
+        first, *others = sorted(namesakes, key=count_ipv6_excess)
+        named += [first, *(other.model_copy(update={"service": f"{name} IPv6"}) for other in others)]
+    return named
 
 
 PROBE = define_probe(

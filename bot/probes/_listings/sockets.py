@@ -83,6 +83,8 @@ class _Output:
     types: dict[int, dict[str, int]] = field(default_factory=dict)
     peers: dict[int, list[SocketPeer]] = field(default_factory=dict)
     ancestors: set[int] = field(default_factory=set)
+    elsewhere: set[int] = field(default_factory=set)
+    """The processes with sockets in no table, and a thread in another namespace."""
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketListing:
@@ -97,7 +99,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketListin
     counts_by_pid = output.counts
     # A socket in no table may also be unbound, or of a family without one, so the kernel's count has to confirm it.
     unlisted_count = sum(counts.unlisted for counts in counts_by_pid.values())
-    are_unlisted_tcp = not namespaces.unseen and unlisted_count <= parse_number(disconnected_text)
+    are_unlisted_tcp = (
+        not namespaces.unseen and not output.elsewhere and unlisted_count <= parse_number(disconnected_text)
+    )
     holders = []
     for pid, counts in sorted(counts_by_pid.items()):
         process = processes.get(pid)
@@ -108,7 +112,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketListin
                 process=str(process),
                 place=process.workload or namespaces.labels.get(process.netns, ""),
                 sockets=counts.sockets,
-                close_wait=None if counts.unlisted and namespaces.unseen else counts.close_wait,
+                close_wait=None
+                if counts.unlisted and (namespaces.unseen or pid in output.elsewhere)
+                else counts.close_wait,
                 detached=counts.unlisted if are_unlisted_tcp or not counts.unlisted else None,
                 descriptors=counts.descriptors,
                 fd_limit=process.fd_limit,
@@ -142,6 +148,8 @@ def _parse_output(lines: Sequence[str], processes: Mapping[int, Process]) -> _Ou
                 output.peers.setdefault(parse_number(pid), []).append(peer)
             case ["ancestor", pid]:
                 output.ancestors.add(parse_number(pid))
+            case ["elsewhere", pid]:
+                output.elsewhere.add(parse_number(pid))
             case _:
                 raise ParseError(f"expected the counts of a process, got {line[:60]!r}")
     return output
