@@ -18,6 +18,11 @@ PACKAGES = (
     "haproxy", "php-fpm", "gunicorn", "postgresql", "redis-server",
     "keepalived", "ipvsadm", "conntrack", "iptables", "ethtool", "ufw", "fail2ban", "python3-systemd",
 )  # fmt: skip
+SERVER_PACKAGES = (
+    "apache2", "bind9", "bird2", "caddy", "dnsmasq", "docker.io", "firewalld", "frr", "gunicorn", "haproxy",
+    "keepalived", "nftables", "php-fpm", "postgresql", "redis-server", "squid", "tinyproxy", "ufw", "unbound",
+)  # fmt: skip
+"""With `BASE_PACKAGES`, all the servers whose configuration netdiag reads, and that Debian has."""
 MMDEBSTRAP_OPTIONS = (
     "--mode=root",
     "--variant=important",
@@ -30,6 +35,7 @@ RECIPES = {
     # Before Debian 12, systemd-resolved is part of the package systemd.
     "debian11": ("bullseye", (*(name for name in BASE_PACKAGES if name != "systemd-resolved"), "sudo", "openssl")),
     "debian13-firewalld": ("trixie", (*BASE_PACKAGES, "sudo", "firewalld", "nftables")),
+    "debian13-servers": ("trixie", (*BASE_PACKAGES, *SERVER_PACKAGES, "sudo", "inotify-tools")),
     "debian13-rust": ("trixie", (*BASE_PACKAGES, "sudo", "rust-coreutils", "sudo-rs")),
 }
 """The suite and the packages of each root."""
@@ -41,7 +47,13 @@ for tool in usr/lib/cargo/bin/coreutils/* usr/lib/cargo/bin/sudo usr/lib/cargo/b
 done
 """
 """Links the usual names to uutils and sudo-rs, as Ubuntu does since 25.10."""
-POST_BUILD_SCRIPTS = {"debian13-rust": USE_RUST_TOOLS}
+DISABLE_SERVERS = """
+cd "$1/etc/systemd/system"
+for unit in apache2 named bird caddy containerd dnsmasq docker firewalld frr squid tinyproxy unbound; do
+    rm -f ./*.wants/"$unit".*
+done
+"""
+POST_BUILD_SCRIPTS = {"debian13-rust": USE_RUST_TOOLS, "debian13-servers": DISABLE_SERVERS}
 """Scripts that are run on this computer with the new root as their argument."""
 
 

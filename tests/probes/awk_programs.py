@@ -10,6 +10,7 @@ from pathlib import Path
 
 import bot
 from bot.core.change.traffic import WATCH_TRAFFIC
+from bot.core.visit.compact import compact_script
 from bot.engine.show.private import PRIVATE_PROBES
 from bot.engine.show.topics import TOPIC_PROBES
 from bot.probes import catalog
@@ -91,4 +92,6 @@ def _values_of(variable: str) -> list[str]:
     words = set(re.findall(rf"(?ms)^{variable}=({_WORD}|\d+$)", _all_scripts()))
     words = {word for word in words if not word.startswith(shlex.quote("'")[1:-1])}  # seen through its outer quotes
     assert words, f"no probe assigns ${variable}"
-    return [value for word in sorted(words) for value in ([word] if word.isdigit() else _expand(word))]
+    values = [value for word in sorted(words) for value in ([word] if word.isdigit() else _expand(word))]
+    compact_copies = {compact_script(value) for value in values if compact_script(value) != value}
+    return [value for value in values if value not in compact_copies]

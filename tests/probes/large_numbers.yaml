@@ -36,7 +36,6 @@
 - {program: 'NR <= known', vars: {known: 1}, input: "a <N>\n@1 1\n@@@<N>", output: "a <N>\n@<N>"}
 
 # Actions
-- {program: '$1 !~ /^include/', input: "vrrp_script a { interval <N> }\ninclude /etc/<N>.conf", output: include /etc/<N>.conf}
 - {program: 'print "some"', input: "Recv-Q Send-Q\n<N> <N> a:1 b:2", output: some}
 - {program: '/sk:[^ ]*/', input: "Recv-Q\n<N> 0 a:1 b:2 ino:<N> sk:<N>", output: "a:1 b:2 sk:<N>"}
 - {program: '$1 == "backlog"', input: "qdisc fq 0: root refcnt 2\n Sent <N> bytes <N> pkt\n backlog <N>b 70p requeues <N>", output: "70"}
@@ -57,7 +56,7 @@
 - program: function assign(text
   input: "ExecStart={ path=/a ; argv[]=/a -p $PORT ; ignore_errors=no }\nEnvironment=PORT=1\n---\nPORT=<N>"
   output: "arg -p\narg <N>\nenv PORT=<N>"
-- {program: 'modsecurity', input: "include /<N>.conf; worker_connections <N>;", output: include /<N>.conf}
+- {program: 'modsecurity', input: "|load_module /<N>.so", output: module /<N>.so}
 - {program: 'print "arg " $k', input: "nginx <N>", output: "arg nginx\narg <N>"}
 - {program: 'is_value = 1', vars: {option: "^(-L)$"}, input: "arg -L\narg <N>\narg -L<N+5>", output: "<N>\n<N+5>"}
 - {program: 'inside = $2 == "-g"', input: "arg -g\narg <N>;\narg -c\narg /a", output: <N>;}
@@ -108,15 +107,14 @@
 - program: function irrelevant
   input: "*filter\n:INPUT DROP [<N>:<N>]\n[<N>:<N>] -A INPUT -j DROP"
   output: "*filter\n:INPUT DROP [<N>:<N>]\n[<N>:<N>] -A INPUT -j DROP"
-- {program: 'lvs_timeouts', input: "virtual_server fwmark <N> {", output: "virtual_server fwmark <N> {"}
-- {program: 'virtual_router_id', input: "  priority <N>", output: priority <N>}
+- {program: lvs_timeouts, input: "|virtual_server fwmark <N> {", output: "virtual_server fwmark <N> {"}
+- {program: virtual_router_id, input: "|  priority <N>", output: priority <N>}
 - {program: 'bytes >= most', vars: {name: h<N>, most: 999}, input: "::1 h<N>", output: "::1 h<N>"}
 - {program: 'valid["nameserver"]', input: "options ndots:<N>", output: "options ndots:<N>"}
 - {program: '" files dns"', input: "hosts: <N> dns", output: dns}
 - {program: '/^Name:/', input: "::1 STREAM h<N>", output: "name ::1"}
-- {program: '$0 ~ names', vars: {names: ^--backlog$}, input: "server\n--backlog\n<N>", output: <N>}
-- {program: 'function reduce(text,   head)', input: "listen 80 backlog=<N>;", output: "input:1:listen 80 backlog=<N>"}
-- {program: 'statement = $1 " " $2 " " $3', input: "  timeout server <N> # a\n  stats auth a:b", output: "input:1:timeout server <N>"}
+- {program: '(equals = index($0', vars: {names: ^--backlog$}, input: "server\n--backlog\n<N>", output: <N>}
+- {program: 'function reduce(text,   head)', input: "|listen 80 backlog=<N>", output: "kept 1:listen 80 backlog=<N>"}
 - {program: 'RSTART + 7, RLENGTH - 16', input: "0 <N> *:80 *:* owner:7 holders:9,7 ino:<N>", output: "7"}
 - program: function classify_nginx
   vars: {client: 10.0.0.1}
@@ -128,8 +126,8 @@
     10.0.0.11:4000 [29/Dec/2026:09:00:00.123] web app/<NOSRV> 0/-1/-1/-1/0 503 <N> - - SC-- 1/1/0/0/0 0/0 "GET / HTTP/1.1"
     T end
   output: haproxy 4000 sH app one
-- {program: 'print "config "', vars: {most: 9, software: other}, input: "/a:1:backlog <N>", output: "config /a:1:backlog <N>"}
-- {program: 'count = split($0, option', input: "nginx: master process nginx -c /<N>", output: "-c\n/<N>"}
+- {program: 'print "config "', vars: {most: 9}, input: "/a:1:backlog <N>", output: "config /a:1:backlog <N>"}
+- {program: 'count = split($0, option', input: "nginx: master process nginx -c /<N>", output: "nginx\n-c\n/<N>"}
 - {program: 'print "-- file " pid', vars: {pid: 7}, input: "-- file /a\npriority <N>", output: "-- file 7 /a\npriority <N>"}
 - {program: 'forward-addr:|forwarders', input: "nameserver <N>", output: "\n<N>"}
 - {program: 'print "behind="', input: "::1\n<N>\n10.0.0.1", output: behind=10.0.0.1}
@@ -392,7 +390,7 @@
 # Private reads
 - {program: 'ENVIRON["UNIT_GROUP"]', env: {UNIT_GROUP: /a}, input: "/proc/7/cgroup:0::/a/<N>\n/proc/8/cgroup:0::/ab", output: "7"}
 - {program: 'print "more", NR - most', vars: {most: 1}, input: "7 <N>\n8 <N>", output: "7 <N>\nmore 1"}
-- {program: 'print "truncated"', input: "# <N>\ninclude <N>.conf;", output: "2 include <N>.conf;\ninclude <N>.conf"}
+- {program: 'print "truncated"', input: "|\n|port <N>", output: 2 port <N>}
 - {program: 'has_name++', input: "t reader log 0 0 /\nt\nt journal 0 999\nsent <N>\nt end", output: "log journal\n| sent <N>"}
 
 # Use of a real server
@@ -430,3 +428,13 @@
 - {program: '"tuned-active"', input: <N>, output: tuned-active <N>}
 - {program: '"tuned-line"', input: "a:net.ipv4.tcp_fastopen_key=<N>\rnet.core.rmem_max=<N>", output: "tuned-line a:2:net.core.rmem_max=<N>"}
 - {program: '" saved="', vars: {rule: " -r b:80 "}, input: "rules:1:-a -r b:8000\nrules:<N>:-a  -r b:80", output: " saved=rules:<N>"}
+
+# The configuration reader and its consumers
+- {program: 'is_value && /^[^-]/', vars: {names: '^(-c)'}, input: "-c\n<N>\n-c<N+1>", output: "<N>\n<N+1>"}
+- {program: '!is_listed[$0]++', input: "include <N>\ninclude <N>\ninclude <N+1>", output: "<N>\n<N+1>"}
+- {program: 'print "|" $0', input: <N>, output: "|<N>"}
+- {program: 'print_entry("")', input: "entry main\nfile /a\nkept 1:backlog <N>", output: "/a:1:backlog <N>"}
+- {program: 'print "|" text', input: "|priority <N>", output: "|priority <N>"}
+- {program: '/^logfile */', input: "|logfile /<N>", output: kept /<N>}
+- {program: '(save|appendonly)( |$)', input: "|save 60 <N>", output: kept save 60 <N>}
+- {program: 'server-template|', input: "|  timeout server <N>\n|  stats auth a:b", output: "kept 1:timeout server <N>"}

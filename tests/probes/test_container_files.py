@@ -147,7 +147,7 @@ def test_the_configuration_of_an_ipvs_owner_comes_from_its_container_only(
     write_files(tmp_path, {"outside": text})
     root = write_files(tmp_path / "root", {"real": text, file: "-> /real" if inside else f"-> {tmp_path}/outside"})
     # Without nsenter the script does not run ipvsadm, which would load ip_vs into this machine's kernel.
-    functions = UNPRIVILEGED + define_readers(FILTER, 100_000) + _READ_OWNERS
+    functions = UNPRIVILEGED + define_readers(FILTER) + _READ_OWNERS
     script = f"nsenter() {{ :; }}; tables=$container SAMPLE=1\n{functions}{_READ_SETTINGS}"
     (result,) = run_beside_container(root, [script], program=program)
     assert bool(re.search(rf"^(owner|excluded) \d+ {line}$", result.stdout, re.MULTILINE)) is inside
@@ -173,7 +173,7 @@ def test_processes_of_one_ipvs_table_do_not_hide_the_owner_of_another(tmp_path: 
 def test_a_configuration_with_an_unreadable_include_is_not_printed_in_part(closed: str, tmp_path: Path) -> None:
     files = {"main.conf": "vrrp_instance MAIN {\n}\ninclude conf.d/*.conf\n", "conf.d/own.conf": VIRTUAL_SERVER}
     root = write_files(tmp_path / "root", files)
-    script = f"{UNPRIVILEGED}{define_readers(FILTER, 100_000)}print_running_configuration $container"
+    script = f"{UNPRIVILEGED}{define_readers(FILTER)}print_running_configuration $container"
     scripts = [script, f"chmod 700 {root}/{closed}\n{script}"]
     full_result, partial_result = run_beside_container(root, scripts, program=["keepalived", "-f", "/main.conf"])
     assert ("virtual_server" in full_result.stdout, partial_result.stdout) == (True, "")

@@ -35,7 +35,7 @@ def print_config(directory: Path, files: dict[str, str]) -> str:
         (directory / name).parent.mkdir(exist_ok=True)
         (directory / name).write_text(text)
     main = "DEFAULT_CONFIG=$1/main.conf; print_default_configuration | number_lines 1 9"
-    script = UNPRIVILEGED + define_readers(FILTER, 100_000) + _READ_OWNERS + main
+    script = UNPRIVILEGED + define_readers(FILTER) + _READ_OWNERS + main
     result = subprocess.run(["sh", "-c", script, "sh", directory], capture_output=True, text=True, check=True)
     return result.stdout.replace(str(directory), "")
 

@@ -57,7 +57,7 @@ def test_the_filter_keeps_the_routers_and_nothing_else(awk: str, tmp_path: Path)
     def filter_config(text: str) -> str:
         (tmp_path / "main").write_text(text)
         choose_awk = f"READ_KEEPALIVED_FILES='awk() {{ command {awk} \"$@\"; }}; '$READ_KEEPALIVED_FILES\n"
-        readers = UNPRIVILEGED + define_readers(_FILTER, 9999) + choose_awk
+        readers = UNPRIVILEGED + define_readers(_FILTER) + choose_awk
         script = f"{readers}DEFAULT_CONFIG=$1; print_default_configuration"
         return subprocess.check_output(["sh", "-c", script, "sh", tmp_path / "main"], text=True).partition("\n")[2]
 

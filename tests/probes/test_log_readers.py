@@ -70,6 +70,17 @@ def test_a_log_directory_may_be_a_symlink_and_writable_by_syslog(host: LogHost) 
     assert list_logs(host.run(setup, READ_RECENT_LOGS)) == ["/srv/docker/containers/a/a-json.log", "/var/log/syslog"]
 
 
+@pytest.mark.parametrize("mode", ["755", "775"])
+def test_only_a_direct_link_of_root_to_another_disk_is_followed(host: LogHost, mode: str) -> None:
+    setup = f"""
+        for name in moved chosen indirect; do write_log 0 /srv/$name/a.log; done
+        cd /var/log; chmod {mode} .; ln -s indirect /srv/hop; ln -s /srv/moved /srv/chosen /srv/hop .
+        chown -h 4242 chosen"""
+    output = host.run(setup, READ_RECENT_LOGS)
+    assert list_logs(output) == ["/srv/moved/a.log"]
+    assert "unread unreadable 1 /var/log/hop" in output
+
+
 def test_the_logs_below_a_shared_directory_are_found(host: LogHost) -> None:
     logs = {"apache2/error.log": 0, "app/a.log": 0, "closed/shared/a.log": 101, "own/a.log": 102}
     setup = "".join(f"write_log {owner} /var/log/{path}\n" for path, owner in logs.items())

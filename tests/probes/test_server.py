@@ -37,6 +37,8 @@ HAPROXY_DEFAULTS = {
 FPM = {
     "main.conf": "[a]\nlisten = 127.0.0.1:9000\n;listen.backlog = 511\n[b]\nlisten = 9001\nlisten.backlog = 16 ; x\n"
 }
+INCLUDED = {"main.conf": 'listen 80; add_header X "#"; include\n site;', "site": "listen 80 backlog=16;"}
+REDIS = {"main.conf": "port 80\ninclude first\ntcp-backlog 9\ninclude last\n", "first": "tcp-backlog 8", "last": ""}
 OVERSIZED_CONFIG = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 backlog=9000;\n"}
 
 
@@ -45,6 +47,10 @@ OVERSIZED_CONFIG = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 ba
     ("process", "option", "files", "local", "backlog", "source"),
     [
         ("nginx", "-c", NGINX, "0.0.0.0:80", 511, "its default"),
+        ("nginx", "-c", INCLUDED, "0.0.0.0:80", 16, "site:1"),
+        ("nginx", "-c", {"main.conf": INCLUDED["main.conf"]}, "0.0.0.0:80", None, ""),
+        ("redis-server", "", REDIS, "0.0.0.0:80", 9, "main.conf:3"),
+        ("redis-server", "", REDIS | {"last": "tcp-backlog 7"}, "0.0.0.0:80", 7, "last:1"),
         ("nginx", "-c", NGINX, "[::]:80", 900, "sites/a:1"),
         ("nginx", "-c", NGINX, "10.0.0.1:443", 2000, "sites/b:3"),
         ("nginx", "-c", NGINX, "/run/n.sock", UNLIMITED, "sites/b:4"),
@@ -78,7 +84,7 @@ def test_backlog_is_read_from_the_server_configuration(  # noqa: PLR0917
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(text)
     (tmp_path / "named.py").write_text(RENAMED_PROCESS)
-    argv = [sys.executable, "-IS", "named.py", process, option, str(tmp_path / "main.conf")]
+    argv = [sys.executable, "-IS", "named.py", process, *option.split(), str(tmp_path / "main.conf")]
     with subprocess.Popen(argv, cwd=tmp_path, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
         server.stdout.readline()
         script = f"{PRINT_SERVER_CONFIG}\nprint_server_config {server.pid}"

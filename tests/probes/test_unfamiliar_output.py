@@ -14,6 +14,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
+from tempfile import NamedTemporaryFile
 from typing import Any, NamedTuple
 
 import pytest
@@ -37,6 +38,7 @@ from tests.probes import unfamiliar
 from tests.probes.forger import _HELPERS
 from tests.probes.live import NONCE, UNSHARE
 from tests.probes.unfamiliar import add_unfamiliar
+from tests.support.server_config import read_config
 
 SEED_COUNT = int(os.environ.get("UNFAMILIAR_SEEDS", "1"))
 RULES = Path(__file__).parents[1] / "core" / "firewall" / "rules"
@@ -240,8 +242,13 @@ def diagnose_routers(log: str, seed: int) -> HostReport:
     def mutate(tool: str, text: str) -> str:
         return add_unfamiliar(tool, text, seed) if seed else text
 
+    def split_lines(text: str) -> str:
+        with NamedTemporaryFile("w") as file:
+            print(text, end="", file=file, flush=True)
+            return "".join(f"|{line}\n" for line in read_config("keepalived", Path(file.name)).lines)
+
     def filter_file(match: re.Match[str]) -> str:
-        return match[1] + run_awk(SELECT_LINES + _FILTER, mutate("keepalived.conf", match[2]))
+        return match[1] + run_awk(SELECT_LINES + _FILTER, split_lines(mutate("keepalived.conf", match[2])))
 
     recording = load_recording((DIRECTORY / "cases/vrrp/recordings/pair-in-namespaces.yaml").read_text())
     first_reading, *later_readings = recording.probes["keepalived"]

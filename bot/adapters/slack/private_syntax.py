@@ -8,8 +8,8 @@ from bot.adapters.slack.typed_names import AmbiguousCommand, TypedNames, UsageEr
 from bot.adapters.slack.typed_text import split_words
 from bot.core.report.counts import MATCH_PARAM
 from bot.core.report.show_request import ShowRequest, join_filter
+from bot.core.server_config.servers import NETWORK, find_server
 from bot.core.show.private import PrivateKind, PrivateRequest
-from bot.probes._private.servers import NETWORK, find_server
 
 _NOT_A_READ = "!change|changed|diff|history|test|reload|wrong|ok|why"
 CONFIG_PATTERNS = (
@@ -34,10 +34,17 @@ def build_command(word: CommandWord, target: str, words: list[str], names: Typed
         raise AmbiguousCommand("Add the name of a service, or show the network's configuration.", (), commands)
     if not target or not words:
         raise UsageError(f'"{word}" needs a host and a service')
-    if any(names.is_filler(typed) for typed in words[:2]) or words[0] in ("log", "logs", "file"):
+    if names.is_filler(words[0]) or words[0] in ("log", "logs", "file") or _is_sentence(words[1:], names):
         raise UsageError("expected a host and then a service")
     request = PrivateRequest(PrivateKind(word.value), target, words[0], join_filter(words[1:]))
     return Command(word, target, params={MATCH_PARAM: request.match} if request.match else {}, rest=request.service)
+
+
+def _is_sentence(words: list[str], names: TypedNames) -> bool:
+    """Whether the words after the service are "please" or "on web-2", and not text such as "too many clients"."""
+    if not words or not names.is_filler(words[0]):
+        return False
+    return all(map(names.is_filler, words)) or any(map(names.find_target, words)) or words[0] in ("on", "for", "from")
 
 
 def collect(sentence: Sentence) -> list[str]:

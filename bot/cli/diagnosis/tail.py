@@ -11,7 +11,7 @@ from bot.cli.options import Format, FormatOption, InventoryOption, StateOption, 
 from bot.core.errors import RequestError
 from bot.core.people import AccountStatus
 from bot.core.report.show_request import join_filter
-from bot.core.show.private import PrivateAnswer, PrivateKind, PrivateRequest
+from bot.core.show.private import MASKING_NOTE, PrivateAnswer, PrivateKind, PrivateRequest
 
 EXIT_UNKNOWN = 3
 
@@ -23,7 +23,7 @@ def tail(
     host: Annotated[str, typer.Argument(metavar="HOST", help="One host of the inventory.")],
     service: Annotated[str, typer.Argument(metavar="SERVICE", help="A unit, container, pod or process.")],
     words: Annotated[
-        list[str] | None, typer.Argument(metavar="[FILTER]", help="Only the lines that have these words or addresses.")
+        list[str] | None, typer.Argument(metavar="[FILTER]", help="Only the lines that have all these words.")
     ] = None,
     *,
     output: FormatOption = Format.TEXT,
@@ -53,6 +53,8 @@ def print_private(
             return await app.operations.read_private(request, AccountStatus(terminal_actor()))
 
     answer = run_coroutine(work)
+    if answer.excerpts:
+        answer = answer.model_copy(update={"notes": (*answer.notes, MASKING_NOTE)})
     if output is Format.JSON:
         terminal.print_document(answer.model_dump_json(indent=2))
     else:

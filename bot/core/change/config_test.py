@@ -4,6 +4,7 @@ The host itself finds the program and its configuration, so a request names only
 user who starts the service, and only if nobody else but root can modify the program or a file that it loads.
 """
 
+from bot.core.server_config.reader import define_servers, define_walker
 from bot.core.visit.scripts import read_script
 
 TEST_CONFIG_COMMAND = "netdiag-test-config"
@@ -20,11 +21,10 @@ CONFIG_TESTS = {
 }
 """The test of each kind of server, as the card names it."""
 
-_RUN_TEST_SCRIPT = read_script(
-    __name__,
-    "config_test.run.sh",
-    LIST_LOADED=read_script(__name__, "config_test.list_loaded.awk"),
-    LIST_KEEPALIVED_INCLUDES=read_script(__name__, "config_test.list_keepalived_includes.awk"),
+_RUN_TEST_SCRIPT = (
+    define_servers("apache2", *CONFIG_TESTS)
+    + define_walker(read_script(__name__, "config_test.list_loaded.awk"))
+    + read_script(__name__, "config_test.run.sh")
 )
 
 FIND_SERVER = read_script(

@@ -1,7 +1,8 @@
-# Runs as the user who starts a server, and tests its configuration. It follows config_test.trust.sh.
+# Runs as the user who starts a server, and tests its configuration. It follows config_test.trust.sh and the reader.
 #
 # The arguments are "prepare" or "run", the kind of server, its program and its working directory. The input has the
 # lines "arg WORD" and "env NAME=VALUE". If the test cannot run safely, it prints why and exits with status 3.
+# shellcheck disable=SC2154,SC2034 # shared with the configuration reader: config_settings, encoded, root
 # shellcheck disable=SC2086 # lists have one entry on each line, and are split on purpose
 
 mode=$1 software=$2 program=$3 directory=$4
@@ -45,7 +46,6 @@ keep_option() {
 # Arguments: path or pattern, the directory that a relative one refers to or "".
 require_trusted() {
   case $1 in
-    '?') skip unresolved ;;
     /*) resolved=$1 ;;
     *)
       [ -n "$2" ] || skip unresolved
@@ -57,57 +57,50 @@ require_trusted() {
   set -f
 }
 
-# Exits through `skip` unless only root can modify these files and all that they load.
-# Arguments: levels left, then patterns of configuration files or directories.
-check_includes() {
-  levels=$1 files=
-  shift
-  [ "$levels" -gt 0 ] || skip unresolved
-  for pattern in "$@"; do
-    require_trusted "$pattern" "$include_directory"
-    set +f
-    for file in $resolved; do
-      if [ -d "$file" ]; then
-        files=$files$IFS$file/$DIRECTORY_PATTERN
-        # Apache also loads a directory's dotfiles, which the pattern does not match.
-        for hidden in "$file"/.[!.]* "$file"/..?*; do
-          case $software in apache | httpd) [ ! -e "$hidden" ] && [ ! -L "$hidden" ] || skip unresolved ;; esac
-        done
-      elif [ -f "$file" ]; then
-        files=$files$IFS$file
-      fi
-    done
-    set -f
-  done
-  includes='' readable=
-  for file in $files; do
-    case $file in */"$DIRECTORY_PATTERN") includes=$includes$IFS$file ;; *) readable=$readable$IFS$file ;; esac
-  done
-  case $software in
-    keepalived) loaded=$(awk "$LIST_KEEPALIVED_INCLUDES" /dev/null $readable) ;;
-    *) loaded=$(awk "$LIST_LOADED" /dev/null $readable) ;;
-  esac || skip unresolved
+# Lets the configuration reader expand a pattern only if root alone controls what it matches.
+# Arguments: literal beginning, pattern.
+may_expand() {
+  case $1 in
+    *[*?[\\]* | *"$IFS"*) echo 'unread pattern' ;; # check_path would take it for a pattern
+    *)
+      check_path "$1$2" && return
+      echo 'unread untrusted'
+      ;;
+  esac
+  return 1
+}
+
+# Passes a file to the configuration reader. A missing one is left to the server's own test.
+# Arguments: path.
+print_config_file() { [ ! -f "$1" ] || printf 'file %s\nopen\n' "$encoded"; }
+
+# Exits through `skip` unless only root can modify all that a configuration loads.
+# Arguments: its main file or directory.
+check_loaded_files() {
+  loaded=$(eval "$config_settings" && read_config "$1" "$include_directory") || skip unresolved
   for line in $loaded; do
     case $line in
       script) skip script ;;
+      'unread untrusted') skip untrusted ;;
+      unread\ *) skip unresolved ;;
       root\ *) [ "${line#* }" = "$include_directory" ] || skip unresolved ;; # another one changes every relative path
-      include\ *) includes=$includes$IFS${line#* } ;;
       module\ *) require_trusted "${line#* }" "$module_directory" ;;
-      *) require_trusted "${line#* }" '' ;;
+      data\ *) require_trusted "${line#* }" '' ;;
     esac
   done
-  [ -z "$includes" ] || check_includes $((levels - 1)) $includes
 }
 
 set -f
-DIRECTORY_PATTERN='*' options='' include_directory='' module_directory=
+select_server "$software" || skip unresolved
+default=$(eval "$config_settings" && echo "${CONFIG_DEFAULTS%% *}")
+options='' include_directory='' module_directory='' root=
 require_trusted "$program" ''
 require_trusted "$directory" ''
 # The test always names the configuration, so that it loads exactly the files that were checked.
 case $software in
   nginx)
     case $program in
-      /usr/sbin/* | /usr/bin/*) prefix=/usr/share/nginx default=/etc/nginx/nginx.conf ;;
+      /usr/sbin/* | /usr/bin/*) prefix=/usr/share/nginx ;;
       *) prefix=${program%/*/*} default=${program%/*/*}/conf/nginx.conf ;;
     esac
     configs=$(list_option -c) module_directory=$(list_option -p)
@@ -125,21 +118,23 @@ case $software in
     options=-t$IFS-q$IFS-c$IFS$configs$options${globals:+$IFS-g$IFS$globals}
     ;;
   haproxy)
-    DIRECTORY_PATTERN='*.cfg' configs=$(list_option -f) options=-c
+    configs=$(list_option -f) options=-c
     case $input$IFS in *"arg -C$IFS"* | *"arg --$IFS"*) skip unresolved ;; esac
     keep_option -f
     keep_option -L
     ;;
   php-fpm)
     configs=$(list_option '-y|--fpm-config')
-    configs=${configs:-/etc/php-fpm.conf}
+    configs=${configs:-$default}
+    # A relative include starts at a prefix that is compiled in, and a guess of it is not enough here.
+    config_settings="$config_settings CONFIG_RELATIVE_TO=cwd"
     # -n omits php.ini, which loads extensions and cannot keep the server from starting. -R allows what the unit may allow.
     options=-t$IFS-n$IFS-R$IFS-y$IFS$configs
     keep_option -p
     ;;
   sshd)
-    configs=$(list_option -f) include_directory=/etc/ssh
-    configs=${configs:-/etc/ssh/sshd_config}
+    configs=$(list_option -f)
+    configs=${configs:-$default}
     options=-t$IFS-f$IFS$configs
     keep_option -h
     keep_option -o
@@ -163,7 +158,7 @@ case $software in
     ! printf '%s\n' "$input" | grep -qE '^arg -[^-fis][A-Za-z]*[fis]' || skip unresolved
     case $program in /usr/sbin/* | /usr/bin/* | /sbin/*) prefix= ;; *) prefix=${program%/*/*} ;; esac
     configs=$(list_option '-f|--use-file')
-    configs=${configs:-$prefix/etc/keepalived/keepalived.conf}
+    configs=${configs:-$prefix$default}
     options=-t$IFS-f$IFS$configs
     for option in -i --config-id -s --namespace; do keep_option "$option"; done
     ;;
@@ -172,8 +167,8 @@ esac
 for config in $configs; do
   require_trusted "$config" ''
   [ -e "$config" ] || skip unresolved
+  check_loaded_files "$config"
 done
-check_includes 8 $configs
 [ "$mode" = run ] || exit 0
 
 cd "$directory" || skip unresolved

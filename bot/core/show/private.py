@@ -12,6 +12,9 @@ from bot.core.report.show_request import ShowRequest
 from bot.core.text import format_count
 
 LIMITS_LINE = "allow private-reads"
+MASKING_NOTE = "Secrets are shown as ***, but masking is best effort."
+ALL_PROXIES = "proxy-variables"
+"""The name for the proxy variables of every process that has any."""
 _SERVICE_NAME = re.compile(r"[A-Za-z0-9_][\w:.@\\-]{0,200}(?:/[a-z0-9][a-z0-9.-]{0,252})?", re.ASCII)
 
 
@@ -24,7 +27,7 @@ class PrivateKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class PrivateRequest:
-    """`match` is a filter of `show`. Raises RequestError."""
+    """`match` has the words to search for. Raises RequestError."""
 
     kind: PrivateKind
     target: str

@@ -21,13 +21,18 @@ MAX_BYTES = 4 * 1024 * 1024
 IDENTIFY_PROCESS = read_script(__name__, "identify_process.sh")
 """Shell functions `read_process_ids` and `may_manage_network`, which tell a daemon from an imitation."""
 
-_SUPERVISE_SCRIPT = read_script(
-    __name__,
-    "unprivileged.supervise.sh",
-    MAX_SECONDS=MAX_SECONDS,
-    MAX_KILOBYTES=MAX_MEMORY_KILOBYTES,
-    MAX_BYTES=MAX_BYTES,
-)
+
+def compose_supervisor(seconds: int) -> str:
+    """The value of $SUPERVISE. A probe that someone is waiting for can assign one with a longer limit."""
+    return read_script(
+        __name__,
+        "unprivileged.supervise.sh",
+        MAX_SECONDS=seconds,
+        MAX_KILOBYTES=MAX_MEMORY_KILOBYTES,
+        MAX_BYTES=MAX_BYTES,
+    )
+
+
 RELAY_SCRIPT = read_script(__name__, "unprivileged.relay.sh", MAX_KILOBYTES=MAX_MEMORY_KILOBYTES)
 """A supervisor for `exec_as` that passes on the output as it comes."""
 _FILE_FUNCTIONS = read_script(
@@ -43,7 +48,7 @@ UNPRIVILEGED = IDENTIFY_PROCESS + read_script(
     UNUSED_GROUP=UNUSED_GROUP,
     LIMITS_FILE=LIMITS_PATH,
     DENIED=DENIED_STATUS,
-    SUPERVISE=_SUPERVISE_SCRIPT,
+    SUPERVISE=compose_supervisor(MAX_SECONDS),
     FILE_FUNCTIONS=_FILE_FUNCTIONS,
 )
 """Shell functions that run a script without privileges: `run_as_process`, `run_as_owner` and `run_as_nobody`."""

@@ -2,7 +2,7 @@
 # shellcheck disable=SC2154,SC2030,SC2031 # set by read_process_ids; each subshell has its own variables
 
 # Sets $drop_command to the words that make $drop_tool run a command as that user.
-# Arguments: uid, gid.
+# Arguments: uid, gids separated by commas.
 choose_drop_command() {
   case $drop_tool in
     # With another primary group, the user's processes cannot reach the script's root directory or descriptors in /proc.
@@ -10,7 +10,7 @@ choose_drop_command() {
       drop_command="$drop_tool --reuid $1 --regid $UNUSED_GROUP --groups $2"
       drop_command="$drop_command --inh-caps=-all --bounding-set=-all --no-new-privs"
       ;;
-    nsenter) drop_command="nsenter -S $1 -G $2" ;;
+    nsenter) drop_command="nsenter -S $1 -G ${2%%,*}" ;;
     *) drop_command= ;;
   esac
 }
@@ -75,7 +75,7 @@ may_read() {
 # Arguments: supervisor, then those of run_as.
 exec_as() {
   run_supervisor=$1 run_uid=$2 run_gid=$3 run_view=$4 run_code=$5
-  case $run_uid$run_gid in '' | *[!0-9]*) exit 125 ;; esac
+  case $run_uid$run_gid in '' | *[!0-9,]*) exit 125 ;; esac
   find_drop_tool || exit 125
   choose_drop_command "$run_uid" "$run_gid"
   script="view=$run_view; $FILE_FUNCTIONS$run_code"

@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from bot.core.report.leads import Lead, LeadKind, Relevance, build_lead
 from bot.core.report.report import ManualStep
 from bot.core.report.show_request import ShowRequest
+from bot.core.server_config.servers import find_server
 from bot.core.text import format_first_names
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.leads.failures import Failure
 from bot.probes._listings import queues
-from bot.probes._private.servers import find_server
 
 _PROCESS_NAME = re.compile(r"\w[\w.@-]*", re.ASCII)
 

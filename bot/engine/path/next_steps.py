@@ -8,8 +8,8 @@ from bot.core.path.answer import HopState, PathReport, PathStatus
 from bot.core.path.question import PathQuestion, Protocol
 from bot.core.report.read_command import format_read_command
 from bot.core.report.report import ManualStep, Role
+from bot.core.show.private import ALL_PROXIES
 from bot.engine.path.hops import InspectedHop
-from bot.probes._private.servers import ALL_PROXIES
 
 MAX_COMPARED_HOSTS = 50
 """In a larger inventory, one click must not visit every host."""

@@ -1,23 +1,17 @@
 """Carries out a private read: checks the requester, logs the request, reads the host and masks the secrets."""
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
 from bot.core.audit import AuditEvent
-from bot.core.durations import format_duration
 from bot.core.errors import RequestError, closest_name
 from bot.core.gate.requests import REINSTALL_ADVICE, is_outdated_gate
 from bot.core.hosts.host import Host, HostFailure, Transport
 from bot.core.people import AccountStatus
-from bot.core.report.counts import Row
-from bot.core.show import secrets
-from bot.core.show.fields import Fields, name_field, text_field
-from bot.core.show.filter_terms import parse_filter
-from bot.core.show.private import LIMITS_LINE, Excerpt, PrivateAnswer, PrivateKind, PrivateRequest
-from bot.core.show.row_filter import filter_rows
-from bot.core.text import escape_line, sanitize_text
+from bot.core.server_config.servers import NETWORK, find_server
+from bot.core.show.private import ALL_PROXIES, LIMITS_LINE, Excerpt, PrivateAnswer, PrivateKind, PrivateRequest
+from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
@@ -25,19 +19,15 @@ from bot.core.visit.unprivileged import LIMITS_PATH
 from bot.engine.compute import MAX_INLINE_ROWS, compute
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.ports.store import StorePort, StoreUnavailable
+from bot.engine.show.private_excerpts import build_excerpts
 from bot.engine.show.private_targets import NAMING_PROBES, find_targets, is_port, list_names
 from bot.probes._listings import queues
 from bot.probes._private import config, tail
-from bot.probes._private.servers import ALL_PROXIES, NETWORK, find_server
-from bot.probes._private.targets import PrivateFacts, Source, Target, with_targets
+from bot.probes._private.targets import PrivateFacts, Target, with_targets
 
 PRIVATE_PROBES = {PrivateKind.TAIL: tail.PROBE, PrivateKind.CONFIG: config.PROBE}
-FIELDS: Fields = {"file": name_field("file", is_default=False), "text": text_field("text")}
 _FIXED_SOURCES = {(PrivateKind.TAIL, tail.KERNEL), (PrivateKind.CONFIG, ALL_PROXIES)}
 MAX_TARGETS = 8
-TAIL_LINES = 50
-MAX_LINE_LENGTH = 600
-RECENT_SECONDS = 86_400
 
 
 async def authorize(store: StorePort, event: AuditEvent, account: AccountStatus, *, is_in_policy: bool) -> None:
@@ -75,7 +65,6 @@ class PrivateReader:
 
     async def read(self) -> PrivateAnswer:
         """Raises RequestError if the host does not allow the read, or has no such service."""
-        parse_filter(self.request.match, FIELDS)
         if self.host.transport is Transport.REPLAY:
             raise RequestError(f"{self.host.name} is a recording, which has no logs or configuration files")
         snapshot = await self._visit((), self._naming_probes)
@@ -94,8 +83,11 @@ class PrivateReader:
         if not (facts.sources or facts.processes or gaps or any(target.label for target in targets)):
             self._require_known_name(snapshot)
         is_large = sum(len(source.lines) for source in facts.sources) > MAX_INLINE_ROWS
-        excerpts = await compute(is_large, self._build_excerpts, facts.sources, targets)
-        return self._build_answer(excerpts=excerpts, notes=[*facts.notes, *self._list_notes(facts)], unread=gaps)
+        now = self.observer.clock.now().timestamp()
+        excerpts, notes = await compute(is_large, build_excerpts, self.request, facts.sources, targets, now)
+        return self._build_answer(
+            excerpts=excerpts, notes=[*notes, *self._list_notes(facts), *facts.notes], unread=gaps
+        )
 
     @property
     def _probe(self) -> Probe[Any]:
@@ -151,13 +143,18 @@ class PrivateReader:
         server = find_server(self.request.service)
         has_files = any(source.modified is not None for source in facts.sources)
         is_on_host = all(target.kind not in ("container", "rootless", "defaults") for target in targets)
+        is_instance = "@" in self.request.service  # the default files belong to the first one
         # With a gap, a process may have named a file that could not be read.
-        if server is None or has_files or facts.unseen or not is_on_host:
+        if server is None or has_files or facts.unseen or is_instance or not is_on_host:
             return facts
         defaults = self._require_permission(await self._visit([Target("defaults", server.process.rstrip("*"))]))
         if isinstance(defaults, Unknown):
             return facts.model_copy(update={"unseen": [*facts.unseen, defaults.reason]})
-        note = ["These are its default files: no running process names any."] if defaults.sources else []
+        note = (
+            ["These default files are a guess: no running process names any."]
+            if defaults.sources and server.option
+            else []
+        )
         return facts.model_copy(
             update={
                 "sources": [*facts.sources, *defaults.sources],
@@ -191,40 +188,6 @@ class PrivateReader:
             elif self.request.service != NETWORK:
                 yield "It has no running process."
 
-    def _build_excerpts(self, sources: Sequence[Source], targets: Sequence[Target]) -> list[Excerpt]:
-        """Lines are masked before they are filtered, so that a filter cannot test a guess of a secret."""
-        labels = {target.name: target.label for target in targets if sum(bool(t.label) for t in targets) > 1}
-        is_tail = self.request.kind is PrivateKind.TAIL
-        excerpts = []
-        # A log can be found both through a service's pid and through its name.
-        unique_sources = {(labels.get(source.target, ""), source.name): source for source in sources}
-        for (label, _), source in sorted(unique_sources.items(), key=lambda item: self._rank(item[1])):
-            rows: list[Row] = [
-                {"file": source.name.partition(" ")[0], "number": number, "text": text}
-                for (number, _), text in zip(source.lines, _mask(source, is_tail=is_tail), strict=True)
-            ]
-            lines = [_format_line(row["number"], row["text"]) for row in filter_rows(rows, self.request.match, FIELDS)]
-            if not lines and not is_tail and source.modified is None and not self.request.match:
-                lines = ["none"]
-            if lines:
-                name = f"{label}: {self._name(source)}" if label else self._name(source)
-                excerpts.append(Excerpt(name=name, lines=tuple(lines[-TAIL_LINES:] if is_tail else lines)))
-        return excerpts
-
-    def _find_recent_age(self, source: Source) -> float | None:
-        age = self.observer.clock.now().timestamp() - (source.modified or 0)
-        return max(age, 0) if age < RECENT_SECONDS else None
-
-    def _rank(self, source: Source) -> tuple[bool, bool, float]:
-        """Proxy variables and recently modified files come first, and access logs last."""
-        age = self._find_recent_age(source)
-        is_ordinary = "access" in source.name if self.request.kind is PrivateKind.TAIL else not source.lines
-        return is_ordinary, source.modified is not None, RECENT_SECONDS if age is None else age // 60
-
-    def _name(self, source: Source) -> str:
-        age = self._find_recent_age(source)
-        return source.name if age is None else f"{source.name}, modified {format_duration(age)} ago"
-
     def _build_answer(
         self, *, excerpts: Iterable[Excerpt] = (), notes: Iterable[str] = (), unread: Iterable[str] = ()
     ) -> PrivateAnswer:
@@ -252,16 +215,3 @@ def _list_gaps(snapshot: Snapshot, targets: Sequence[Target]) -> Iterator[str]:
         for probe, subject in (("unit_states", "units"), ("container_states", "containers")):
             if isinstance(facts := snapshot.facts(probe), Unknown) and facts.applies:
                 yield f"could not list the {subject}: {facts.reason}"
-
-
-def _mask(source: Source, *, is_tail: bool) -> Iterator[str]:
-    # A color code between a name and its value would hide the secret from the patterns.
-    texts = [re.sub(r"(?:\x1b|\\u001b)\[[0-9;]*m", "", text).expandtabs(2).rstrip() for _, text in source.lines]
-    if is_tail:
-        return secrets.mask_log_lines(texts)
-    return secrets.mask_variables(texts) if source.modified is None else secrets.mask_config_lines(texts)
-
-
-def _format_line(number: object, text: object) -> str:
-    line = escape_line(str(text), MAX_LINE_LENGTH)
-    return f"{number:>3} {line}" if number else line

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 
 from bot.core.hosts.cluster import POD_SUFFIX
+from bot.core.server_config.servers import find_server
 from bot.core.visit.snapshot import Snapshot
 from bot.probes._listings import queues
 from bot.probes._private.targets import Target
@@ -60,14 +61,27 @@ def _find_units(snapshot: Snapshot, name: str) -> Iterator[tuple[Target, bool]]:
     if not isinstance(facts, UnitStatesFacts):
         return
     if any(unit.enabled is not None for unit in facts.units):
-        is_running = dict.fromkeys(facts.unloaded or (), False) | {u.name: u.state == "active" for u in facts.units}
-        for unit_name in is_running.keys() & {name, f"{name}.service"}:
-            yield Target("unit", unit_name, unit_name), is_running[unit_name]
+        # An umbrella unit is active without a process.
+        is_running = dict.fromkeys(facts.unloaded or (), False)
+        is_running |= {unit.name: unit.state == "active" and unit.detail != "exited" for unit in facts.units}
+        unit_names = sorted(is_running.keys() & {name, f"{name}.service"})
+        if not any(is_running[unit_name] for unit_name in unit_names):
+            unit_names += [unit.name for unit in facts.units if _is_other_name(name, unit.name)]
+        yield from ((Target("unit", unit_name, unit_name), is_running[unit_name]) for unit_name in unit_names)
         return
     services = snapshot.facts("units")
     service = services.units.get(name.removesuffix(".service")) if isinstance(services, UnitsFacts) else None
     if service and service.active and service.main_pid:
         yield Target("pid", str(service.main_pid)), False  # its log file is named after the service, not the pid
+
+
+def _is_other_name(name: str, unit: str) -> bool:
+    """Whether the unit is an instance of this template, or runs the server that has this name."""
+    template = name.removesuffix(".service").removesuffix("@")
+    if "@" in template or not unit.endswith(".service"):
+        return False
+    server = find_server(template)
+    return unit.startswith(f"{template}@") or (server is not None and server is find_server(unit))
 
 
 def _find_containers(snapshot: Snapshot, name: str) -> Iterator[tuple[Target, bool]]:

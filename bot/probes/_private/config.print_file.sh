@@ -17,5 +17,5 @@ if [ "$target" != "$1" ] && [ "$(id -u)" = 0 ]; then
       ;;
   esac
 fi
-printf 'file %s %s\n' "${details%% *}" "$1"
-exec awk "$PRINT_STATEMENTS"
+printf 'modified %s\nfile %s\n' "${details%% *}" "$1"
+exec awk '{ print "|" $0 }'

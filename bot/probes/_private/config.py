@@ -3,19 +3,28 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from bot.core.server_config.reader import RUN_AS_SERVER, define_reader, define_servers
+from bot.core.show.private import ALL_PROXIES
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, JoinedFacts, Probe, Reading
 from bot.core.visit.scripts import read_script
-from bot.core.visit.unprivileged import UNPRIVILEGED
+from bot.core.visit.unprivileged import UNPRIVILEGED, compose_supervisor
 from bot.probes._private import targets
-from bot.probes._private.servers import ALL_PROXIES, SERVERS
 from bot.probes._private.targets import PrivateFacts, Source
-from bot.probes._shared.server import READ_SERVER_ARGUMENTS
 
 MAX_FILE_LINES = 5_000
+MAX_SECONDS = 15
+"""For the files of one process."""
 _GAP_BY_REASON = {
     "denied": "{} is not readable with the service's privileges",
     "link": "{} was not read, because it links to a private file of root",
+    "missing": "{} is missing, or is not a regular file",
+    "pattern": "{} has an include that only the server can resolve",
+    "syntax": "{} ends inside a string or comment, so includes may be missing",
+    "size": "{} is too large, so includes may be missing",
+    "depth": "the includes of {} are nested too deeply, or form a loop",
+    "unknown": "the process has overwritten its command line, and none of the usual files matches it",
+    "failed": "some files could not be read",
 }
 
 
@@ -25,6 +34,8 @@ class _Output:
 
     target: str = ""
     process: str = ""
+    modified: int = 0
+    """The mtime of the next file."""
     is_repeated: bool = False
     """Whether another target has already found this process."""
     processes: list[str] = field(default_factory=list)
@@ -60,13 +71,22 @@ class _Output:
             self.processes.append(process)
             self.sources.append(Source(target=self.target, name=f"Proxy variables of {process}"))
 
+    def _start_file(self, path: str, modified: int) -> None:
+        has_owner = self.process and (len(self.processes) > 1 or " of uid " in self.process)
+        name = sanitize_text(path) + (f" ({self.process})" if has_owner else "")
+        self.sources.append(Source(target=self.target, name=name, modified=modified))
+
     def _add_from_reader(self, line: str) -> None:
         is_in_file = bool(self.sources) and self.sources[-1].modified is not None
         match line.split(" ", 2):
-            case ["file", seconds, path] if _is_number(seconds):
-                owner = f" ({self.process})" if len(self.processes) > 1 or " of uid " in self.process else ""
-                name = sanitize_text(path) + (owner if self.process else "")
-                self.sources.append(Source(target=self.target, name=name, modified=int(seconds)))
+            case ["modified", seconds] if _is_number(seconds):
+                self.modified = int(seconds)
+            case ["file", seconds, path] if _is_number(seconds):  # from a gate of 0.5.0
+                self._start_file(path, int(seconds))
+            case ["file", *_]:
+                self._start_file(line.removeprefix("file "), self.modified)
+            case ["guessed"]:
+                self.notes.append(f"{self.process} does not name its file, so this is a guess from the default paths.")
             case ["unread", "key", path]:
                 self.notes.append(f"{sanitize_text(path)} may hold keys or passwords, and was not read.")
             case ["unread", reason, path] if reason in _GAP_BY_REASON:
@@ -96,29 +116,23 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> PrivateFact
     )
 
 
-_READ_CONFIG = READ_SERVER_ARGUMENTS + read_script(
-    __name__,
-    "config.read.sh",
-    PRINT_FILE=read_script(__name__, "config.print_file.sh", KEY_FILES=targets.KEY_FILES),
-    PRINT_STATEMENTS=read_script(
-        __name__, "config.statements.awk", MAX_LINES=MAX_FILE_LINES, MAX_LINE_LENGTH=targets.MAX_LINE_LENGTH
-    ),
+_PRINT_LINES = read_script(
+    __name__, "config.statements.awk", MAX_LINES=MAX_FILE_LINES, MAX_LINE_LENGTH=targets.MAX_LINE_LENGTH
+)
+_READ_CONFIG = define_reader(_PRINT_LINES) + read_script(
+    __name__, "config.read.sh", PRINT_FILE=read_script(__name__, "config.print_file.sh", KEY_FILES=targets.KEY_FILES)
 )
 _SCRIPT = read_script(
-    __name__,
-    "config.sh",
-    SERVERS="\n".join(f"{server.process} {server.option} {server.defaults}" for server in SERVERS),
-    ALL_PROXIES=ALL_PROXIES,
-    READ_CONFIG=_READ_CONFIG,
+    __name__, "config.sh", SUPERVISE=compose_supervisor(MAX_SECONDS), ALL_PROXIES=ALL_PROXIES, READ_CONFIG=_READ_CONFIG
 )
 PROBE = Probe(
     name="private_config",
     question="How is a service configured?",
-    script=UNPRIVILEGED + targets.TARGET_FUNCTIONS + _SCRIPT,
+    script=UNPRIVILEGED + targets.TARGET_FUNCTIONS + define_servers() + RUN_AS_SERVER + _SCRIPT,
     parse=parse,
     facts=PrivateFacts,
     cost=Cost.HEAVY,
-    timeout=30.0,
+    timeout=60.0,
     max_bytes=8 * 1024 * 1024,
     runs_alone=True,
 )

@@ -1,16 +1,5 @@
 # Prints the configuration files and the proxy variables of each target.
-
-# Sets $option and $defaults for a program that netdiag knows, or fails.
-# Arguments: its name.
-find_server() {
-  while read -r pattern option defaults; do
-    # shellcheck disable=SC2254 # the table has patterns
-    case $1 in $pattern) return 0 ;; esac
-  done <<END
-$SERVERS
-END
-  return 1
-}
+# shellcheck disable=SC2154,SC2016 # set by select_server and print_process; some strings are code for another shell
 
 # Prints a reader's output after "> ", so that it cannot pass for another process's, and then its status.
 # Arguments: the command that starts the reader.
@@ -18,7 +7,7 @@ print_reader() {
   {
     "$@"
     printf '\nstatus %s\n' "$?"
-  } | sed 's/^/> /'
+  } | sed '/^entry /d; /^include /d; s/^/> /'
 }
 
 # Reads the files that match a pattern of the table, each as the user who controls it.
@@ -36,13 +25,21 @@ print_default_files() {
       set -- $1
       set -f
       for file in "$@"; do
-        [ ! -e "$file" ] || print_reader run_as_owner "$file" "shift; $READ_CONFIG" - "$file"
+        [ ! -e "$file" ] || print_reader run_as_owner "$file" "$config_settings$READ_CONFIG"'read_config "$2"' "$file"
       done
       return
       ;;
   esac
-  print_reader run_as_owner "$directory" "shift; $READ_CONFIG" - "$1"
+  print_reader run_as_owner "$directory" "$config_settings$READ_CONFIG"'read_matching_configs "$2"' "$1"
 }
+
+# Reads all default files of the selected server.
+print_defaults() (
+  eval "$config_settings"
+  for default in $CONFIG_DEFAULTS $CONFIG_WHEN_STOPPED; do
+    case $default in /*) print_default_files "$default" ;; esac
+  done
+)
 
 # Prints the proxy variables of a process.
 # Arguments: pid, uid.
@@ -62,10 +59,13 @@ print_proxy_variables() {
 # Arguments: pid, uid.
 print_process_config() {
   print_proxy_variables "$1" "$2"
-  # shellcheck disable=SC2154 # set by print_process
-  find_server "$process_name" || return 0
-  # shellcheck disable=SC2086 # the table's patterns, with globbing off
-  print_reader run_as_process "$1" "$READ_CONFIG" "$option" $defaults
+  select_server "$process_name" || return 0
+  # No process chooses the paths of a program without such an option, so their owner can read them, as FRR's user does.
+  if [ "$2" = 0 ] && [ "/proc/$1/root" -ef / ] && (eval "$config_settings" && [ -z "$CONFIG_OPTION" ]); then
+    print_defaults
+  else
+    print_reader run_as_server "$1" "$READ_CONFIG"'read_server_arguments; read_process_config "$@"'
+  fi
 } 2>/dev/null
 
 # Prints the configuration of one target.
@@ -76,8 +76,7 @@ print_target_config() {
     print_function=print_proxy_variables
     set -- proxied ''
   elif [ "$1" = defaults ]; then
-    find_server "$2" || return 0
-    for default in $defaults; do print_default_files "$default"; done
+    ! select_server "$2" || print_defaults
     return
   fi
   list_main_processes "$1" "$2" | while read -r main_pid main_uid; do

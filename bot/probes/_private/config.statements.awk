@@ -1,24 +1,12 @@
-# Prints "LINE TEXT" for each line of a configuration that is no comment, and "include PATTERN" for what it includes.
+# A consumer of the configuration reader that prints "LINE TEXT" for each line that has more than a comment.
 
-NR > MAX_LINES {
-  print "truncated"
-  exit
+# Prints a line, up to the limit.
+function on_line(text) {
+  if (LINE_NUMBER == 1) SHOWN_LINES = 0
+  if (text ~ /^[ \t]*$/) return
+  if (++SHOWN_LINES <= MAX_LINES) print LINE_NUMBER, substr(text, 1, MAX_LINE_LENGTH)
+  else if (SHOWN_LINES == MAX_LINES + 1) print "truncated"
 }
-/^[ \t\r]*(#|;|\/\/|$)/ { next }
-{
-  print NR, substr($0, 1, MAX_LINE_LENGTH)
-  sub(/#.*/, "")
-  gsub(/[\t\r"']/, " ")
-  count = split($0, statement, /[;}{]/)
-  for (i = 1; i <= count; i++) {
-    text = statement[i]
-    if (!match(tolower(text), /^ *(include(optional|_dir|_if_exists|-toplevel)?|import|conf-(file|dir)|source(-directory)?)[ :=]+/)) {
-      continue
-    }
-    keyword = substr(text, 1, RLENGTH)
-    text = substr(text, RLENGTH + 1)
-    sub(/[ ,].*/, "", text)
-    # In HAProxy's files, `source` sets an address.
-    if (text != "" && (keyword !~ /source/ || text ~ /\/|[.]d$/)) print "include " text
-  }
-}
+
+# Only lines matter.
+function on_statement(text) { }

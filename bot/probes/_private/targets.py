@@ -46,6 +46,8 @@ class Source(Facts):
     """Each with its number, or 0."""
     modified: int | None = None
     """The mtime of a file, in Unix seconds."""
+    seconds: int | None = None
+    """For a log that has older lines, the age of the first one here; null if unknown."""
 
 
 class PrivateFacts(PartialFacts):

@@ -11,6 +11,7 @@ echo on
 # same path.
 # Arguments: unit.
 list_unit_pids() {
+  systemctl show -p MainPID -- "$1" | sed -n 's/^MainPID=\([1-9]\)/\1/p'
   unit_group=$(systemctl show -p ControlGroup -- "$1") || return
   unit_group=${unit_group#ControlGroup=}
   [ -n "$unit_group" ] || return 0
@@ -82,6 +83,13 @@ print_process() {
   printf 'process %s %s %s\n' "$1" "$2" "$process_name"
 }
 
+# Prints the services that are part of a unit without a process, such as postgresql.service.
+# Arguments: unit.
+list_unit_parts() {
+  [ "$(systemctl show -p MainPID -- "$1")" = MainPID=0 ] || return 0
+  systemctl show -p ConsistsOf -- "$1" | cut -d = -f 2- | tr ' ' '\n' | grep -E '^[A-Za-z0-9:_.@-]+[.]service$'
+}
+
 # Prints "target KIND NAME" for each pair in $private_targets, and calls a function with that pair.
 # Arguments: function.
 for_each_target() {
@@ -92,6 +100,11 @@ for_each_target() {
   while [ $# -ge 2 ]; do
     printf 'target %s %s\n' "$1" "$2"
     ("$target_function" "$1" "$2")
+    for part in $([ "$1" != unit ] || list_unit_parts "$2"); do
+      case " $private_targets " in *" $part "*) continue ;; esac
+      printf 'target unit %s\n' "$part"
+      ("$target_function" unit "$part")
+    done
     shift 2
   done
 }

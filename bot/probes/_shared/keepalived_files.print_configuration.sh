@@ -16,12 +16,13 @@ label_files() {
 # Prints the configuration that a keepalived was started with.
 # Arguments: pid.
 print_running_configuration() {
-  process_hostname=$(nsenter -t "$1" -u uname -n 2>/dev/null)
-  case $process_hostname in -* | *[!A-Za-z0-9_.-]*) process_hostname=unusual ;; esac
-  run_as_process "$1" "$READ_KEEPALIVED_FILES" '' "$process_hostname" | label_files "$1"
+  select_server keepalived
+  run_as_server "$1" "$READ_KEEPALIVED_FILES" | label_files "$1"
 }
 
 # Prints the configuration in $DEFAULT_CONFIG, with pid 0.
 print_default_configuration() {
-  run_as_owner "$DEFAULT_CONFIG" "$READ_KEEPALIVED_FILES" | label_files 0
+  select_server keepalived
+  # shellcheck disable=SC2154 # set by select_server
+  run_as_owner "$DEFAULT_CONFIG" "$config_settings$READ_KEEPALIVED_FILES" | label_files 0
 }

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
+from bot.core.server_config.reader import RUN_AS_SERVER, define_reader, define_servers
 from bot.core.visit.probe import ParseError
 from bot.core.visit.scripts import read_script
 
@@ -30,25 +31,27 @@ _VARIABLE = re.compile(r"\$\{?([A-Za-z_][A-Za-z0-9_]{0,63})\}?")
 _DEFINITION = re.compile(r"\$([A-Za-z_][A-Za-z0-9_]{0,63})=(.{0,200})")
 
 
-def define_readers(awk_filter: str, max_bytes: int) -> str:
+def define_readers(awk_filter: str) -> str:
     """Return the shell functions `print_running_configuration PID` and `print_default_configuration`.
 
     They need `UNPRIVILEGED`, and print `-- file PID PATH` and the filtered text for each file. The filter must remove
     secrets and keep `include` lines.
     """
-    reader_script = read_script(
+    reader_script = define_reader(read_script(__name__, "keepalived_files.print_lines.awk")) + read_script(
         __name__,
         "keepalived_files.read_files.sh",
-        DEFAULT_CONFIG=DEFAULT_PATH,
-        MAX_CONFIG_BYTES=max_bytes,
         CONFIG_FILTER=SELECT_LINES + awk_filter,
         DROP_UNUSED=read_script(__name__, "keepalived_files.drop_unused.awk"),
     )
-    return read_script(
-        __name__,
-        "keepalived_files.print_configuration.sh",
-        DEFAULT_CONFIG=DEFAULT_PATH,
-        READ_KEEPALIVED_FILES=reader_script,
+    return (
+        define_servers("keepalived")
+        + RUN_AS_SERVER
+        + read_script(
+            __name__,
+            "keepalived_files.print_configuration.sh",
+            DEFAULT_CONFIG=DEFAULT_PATH,
+            READ_KEEPALIVED_FILES=reader_script,
+        )
     )
 
 

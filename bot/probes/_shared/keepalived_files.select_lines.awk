@@ -1,8 +1,11 @@
-# Applies the conditions `@ID` and `@^ID` as keepalived does. A line for another router stays as an empty line.
+# Begins a filter: it passes on only the lines of the files in the reader's output, and prints a header for each file.
+#
+# A filter sets MARKS_PATTERNS if its own output shows an include that could not be expanded.
 
-  $1 ~ /^@/ {
-    negated = $1 ~ /^@\^/
-    applies = (substr($1, 2 + negated) == ENVIRON["CONFIG_ID"] "") != negated
-    sub(/^[ \t]*@[^ \t]*[ \t]*/, "")
-    if (!applies) $0 = ""
+  /^unread / && !($2 == "pattern" && MARKS_PATTERNS) { exit 1 }
+  /^file / {
+    gsub(/[\001-\037\177]/, "?")
+    is_repeated = is_printed[$0]++
+    if (!is_repeated) print "-- " $0
   }
+  is_repeated || !sub(/^[|]([ \t]*@[^ \t]*)?[ \t]*/, "") { next }

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
+from bot.core.server_config.reader import RUN_AS_SERVER, SORT_BY_LOAD_ORDER, define_reader, define_servers
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts
 from bot.core.visit.scripts import read_script
@@ -19,15 +20,16 @@ from bot.probes.units import SocketUnit, UnitsFacts, find_socket_unit
 
 MAX_STATEMENTS = 1_000
 """Statements that are read for one server. With more, its backlog is unknown."""
-READ_SERVER_ARGUMENTS = read_script(__name__, "server_config.arguments.sh")
+_SERVERS = define_servers("nginx", "haproxy", "php-fpm", "redis-server", "valkey-server", "gunicorn")
 
 
 def define_config_reader(pick_statements: str) -> str:
     """The shell function `print_server_config PID`, which prints the statements that this awk program picks."""
-    read_files = READ_SERVER_ARGUMENTS + read_script(
-        __name__, "server_config.read_files.sh", PICK_STATEMENTS=pick_statements
+    read_files = define_reader(pick_statements) + read_script(
+        __name__, "server_config.read_files.sh", SORT_BY_LOAD_ORDER=SORT_BY_LOAD_ORDER
     )
-    return read_script(__name__, "server_config.sh", MAX_STATEMENTS=MAX_STATEMENTS, READ_SERVER_CONFIG=read_files)
+    script = read_script(__name__, "server_config.sh", MAX_STATEMENTS=MAX_STATEMENTS, READ_SERVER_CONFIG=read_files)
+    return _SERVERS + RUN_AS_SERVER + script
 
 
 SERVER_CONFIG_READER = define_config_reader(read_script(__name__, "server_config.pick_statements.awk"))
@@ -73,7 +75,7 @@ class _Software:
     listen: str = ""
     """A pattern whose group lists addresses. Without one, the backlog applies to all sockets of the server."""
     section: str = ""
-    """A pattern for the start of a section. Each file starts one, too."""
+    """A pattern for the start of a section."""
     listens_again: bool = False
     """Whether it calls listen() on a socket that it inherits from systemd."""
     has_defaults: bool = False
@@ -137,7 +139,7 @@ ServerConfigs = Mapping[int, Sequence[Statement]]
 
 _NOT_READ_LINE = -1
 """The line number of a statement that says why the configuration was not read."""
-_INCOMPLETE_REASON = "configuration files were not all read: one needs privileges, or there are too many"
+_INCOMPLETE_REASON = "configuration files were not all read: one is missing or needs privileges, or there are too many"
 _UNKNOWN_VALUE = "unknown"
 """Stands for a backlog that is set by a variable, an expression or a condition."""
 _CONFIG_LINE = re.compile(r"^(?:server (\d{1,10})|config (.*?):(\d{1,9}):(.*))(?:\n|\Z)", re.MULTILINE)
@@ -184,6 +186,8 @@ def describe_server(
         return fields | {"server": _describe_socket_unit(socket_unit)}
     statements = configs.get(pid, ())
     backlog, source = _find_backlog(software, statements, local_address)
+    if source and Statement("", 0, "guessed") in statements:
+        source += ", assuming its usual file"
     server = Server(
         backlog=backlog,
         source=sanitize_text(source, 200),
@@ -270,10 +274,12 @@ def _find_software(process: str) -> _Software:
 
 
 def _split_sections(software: _Software, statements: Sequence[Statement]) -> Iterator[Sequence[Statement]]:
+    # Gates up to 0.5.0 print one file after another, and those of all Redis instances.
+    is_ordered = Statement("", 0, "ordered") in statements
     section: list[Statement] = []
     for statement in statements:
         starts_section = software.section and re.match(software.section, statement.text)
-        if section and (starts_section or statement.file != section[-1].file):
+        if section and (starts_section or (not is_ordered and statement.file != section[-1].file)):
             yield section
             section = []
         section.append(statement)

@@ -1,4 +1,4 @@
-# Reduces a server's configuration to its sections, addresses and limits, and prints "include PATTERN" lines.
+# Reduces a server's configuration to its sections, addresses and limits. It follows the reader.
 #
 # Only the words that decide a limit are kept, because the rest of a statement may be a secret.
 
@@ -19,28 +19,15 @@ function reduce(text,   head) {
   }
   if (text ~ /^maxclients /) return matched(text, "^maxclients +[0-9]+")
   head = matched(text, "^(listen|bind|port|unixsocket)[ =]+[^ ]+")
-  if (head == "") return substr(matched(text, " backlog=-?[0-9]+"), 2) # nginx's directive may continue on this line
+  if (head == "") return ""
   return substr(head, 1, 200) matched(text, " backlog[ =]+-?[0-9]+") matched(text, " maxconn +[0-9]+") \
     matched(text, " from +[^ ]+")
 }
-FNR == 1 {
-  # a colon ends the name in the output
-  file = FILENAME
-  gsub(/[\001-\037\177:]/, "?", file)
-}
-/^[ \t]*;/ { next }
-{
-  sub(/#.*/, "")
-  gsub(/[\t\r"']/, " ")
-  count = split($0, statement, /[;}{]/)
-  for (i = 1; i <= count; i++) {
-    text = statement[i]
-    sub(/^ +/, "", text)
-    sub(/ +$/, "", text)
-    if (sub(/^include[ =]+/, "", text)) {
-      if (!included[text]++) print "include " text
-    } else if ((text = reduce(text)) != "") {
-      print file ":" FNR ":" text
-    }
-  }
+
+# Only statements matter.
+function on_line(text) { }
+
+# Prints the part of a statement that is kept.
+function on_statement(text) {
+  if ((text = reduce(text)) != "") print "kept " LINE_NUMBER ":" text
 }

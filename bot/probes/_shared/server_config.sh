@@ -10,24 +10,16 @@ print_server_config() {
   # Workers overwrite their command line, so it is taken from a parent with the same name.
   master=$1
   [ "$(cat "/proc/$process_parent/comm")" != "$name" ] || master=$process_parent
-  case $name in
-    nginx) software=nginx ;;
-    haproxy) software=haproxy ;;
-    php-fpm*) software=php-fpm ;;
-    redis-server | valkey-server) software=redis ;;
-    gunicorn) software=gunicorn ;;
-    *) software=other ;;
-  esac
   # Each file of a container takes several processes to open, and a server may have hundreds.
-  [ "/proc/$master/root" -ef / ] || software=other
-  run_as_process "$master" "$READ_SERVER_CONFIG" "$software" |
-    awk -v most="$MAX_STATEMENTS" -v software="$software" '
+  [ "/proc/$master/root" -ef / ] && select_server "$name" || config_settings=
+  run_as_server "$master" "$READ_SERVER_CONFIG" |
+    awk -v most="$MAX_STATEMENTS" -v is_known="${config_settings:+1}" '
       NR <= most {
         print "config " substr($0, 1, 1000)
         complete = $0 == ":0:files"
       }
       END {
-        if (!complete && software != "other") print "config :0:incomplete"
+        if (!complete && is_known) print "config :0:incomplete"
       }'
 }
 

@@ -5,6 +5,7 @@ from bot.core.visit.probe import Gather
 from bot.core.visit.quotes import QUOTED_LINE_KEYWORD
 from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
+from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._shared.conntrack import LIST_CONNTRACK
 from bot.probes._shared.flow import HEX_ADDRESS
 from bot.probes._shared.logs.script import CACHE_SEARCHES, LOG_FUNCTIONS, PROCESS_LOGS, SEARCH_LOGS
@@ -28,11 +29,12 @@ GATHER = Gather(
 
 GROUP_UNREPLIED = read_script(__name__, "group_unreplied.awk")
 LAST_MESSAGES = read_script(__name__, "last_messages.awk")
+# A gate host gets scripts as they are written, and this probe would exceed the size limit of a variable. So it has
+# compact copies of the code that the gate's owner can read in other probes.
 READ_LOGS = (
-    LOG_FUNCTIONS
-    + SEARCH_LOGS
+    UNPRIVILEGED
+    + compact_script(LOG_FUNCTIONS.removeprefix(UNPRIVILEGED) + SEARCH_LOGS + PROCESS_LOGS)
     + CACHE_SEARCHES
-    + PROCESS_LOGS
     + RECORD_FUNCTIONS
     + read_script(
         __name__,
@@ -50,7 +52,6 @@ FLOW_FUNCTIONS = (
         "watch.sh",
         MAX_LISTENING=8,
         GROUP_SOCKETS=GROUP_SOCKETS,
-        # A gate host gets scripts as they are written, and this probe is close to the size limit of a variable.
         LISTEN_FOR_ERRORS=compact_script(read_script(__name__, "host/listen_for_errors.py")),
     )
 )
@@ -60,7 +61,7 @@ SCRIPT = (
     + REPORT_INACCESSIBLE
     + LIST_CONNTRACK
     + READ_LOGS
-    + SERVER_CONFIG_READER
+    + compact_script(SERVER_CONFIG_READER)
     + read_script(
         __name__,
         "read_flows.sh",

@@ -1,21 +1,19 @@
 # Reduces HAProxy's configuration to its sections, ports, servers and `timeout server`. The rest may hold secrets.
 
-FNR == 1 {
-  # a colon ends the name in the output
-  file = FILENAME
-  gsub(/[\001-\037\177:]/, "?", file)
+# Only statements matter.
+function on_line(text) { }
+
+# Prints the part of a statement that is kept.
+function on_statement(text,   count, word, kept) {
+  count = split(text, word, " ")
+  if (word[1] ~ /^(global|peers|resolvers|ring|log-forward|use_backend|server-template|[.]if)$/) kept = word[1]
+  if (word[1] ~ /^(bind|default_backend)$/) kept = word[1] " " word[2]
+  # A section inherits from the last `defaults`, or from the one that it names after `from`.
+  if (word[1] ~ /^(defaults|frontend|backend|listen)$/) {
+    kept = word[1]
+    if (count > 1 && word[2] != "from") kept = kept " " word[2]
+    if (count > 2 && word[count - 1] == "from") kept = kept " from " word[count]
+  }
+  if (word[1] == "server" || (word[1] == "timeout" && word[2] == "server")) kept = word[1] " " word[2] " " word[3]
+  if (kept != "") print "kept " LINE_NUMBER ":" substr(kept, 1, 300)
 }
-{
-  sub(/#.*/, "")
-  statement = ""
-}
-$1 ~ /^(global|peers|resolvers|ring|log-forward|use_backend|server-template|[.]if)$/ { statement = $1 }
-$1 ~ /^(bind|default_backend)$/ { statement = $1 " " $2 }
-# A section inherits from the last `defaults`, or from the one that it names after `from`.
-$1 ~ /^(defaults|frontend|backend|listen)$/ {
-  statement = $1
-  if (NF > 1 && $2 != "from") statement = statement " " $2
-  if (NF > 2 && $(NF - 1) == "from") statement = statement " from " $NF
-}
-$1 == "server" || ($1 == "timeout" && $2 == "server") { statement = $1 " " $2 " " $3 }
-statement != "" { print file ":" FNR ":" substr(statement, 1, 300) }

@@ -3,13 +3,10 @@
 # An allowlist, because checkers may contain credentials. It prints one line per input line to preserve line numbers,
 # and `unresolved` for templates that only keepalived can expand.
 
-  {
-    sub(/(^|[ \t])[#!].*/, "")
-    sub(/^[ \t]+/, "")
-    sub(/[ \t\r]+$/, "")
-  }
+  BEGIN { MARKS_PATTERNS = 1 }
+  { sub(/[ \t]+$/, "") }
   /^include/ {
-    print ($2 ~ /[{$]/ ? "unresolved" : $1 " " $2)
+    print ($2 ~ /[{$~\\]/ ? "unresolved" : $1 " " $2)
     next
   }
   /^[$][A-Za-z0-9_]+=/ {

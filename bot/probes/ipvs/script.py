@@ -39,7 +39,7 @@ def build_script(connections: int = MAX_CONNECTIONS) -> str:
         + list_namespace_files("ip_vs")
         + read_script(__name__, "read_tables.sh")
         + read_script(__name__, "count_connections.sh", MAX_CONNECTIONS=connections, MAX_SECONDS=MAX_SECONDS)
-        + define_readers(keepalived.FILTER, 2_000_000)
+        + define_readers(keepalived.FILTER)
         + _READ_OWNERS
         + _READ_SETTINGS
         + read_script(

@@ -23,11 +23,7 @@
       unnamed = 1
     }
   }
-  {
-    sub(/(^|[ \t])[#!].*/, "")
-    sub(/^[ \t]+/, "")
-    gsub(/["\r]/, " ")
-  }
+  { gsub(/"/, " ") }
   /^[$][A-Za-z0-9_]+=/ {
     # the value may be a whole statement, such as auth_pass with its argument
     sub(/=[ \t]+/, "=")

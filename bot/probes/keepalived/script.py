@@ -15,7 +15,7 @@ GATHER = Gather(
 SCRIPT = (
     UNPRIVILEGED
     + LIST_DESCRIPTORS
-    + define_readers(_FILTER, 200_000)
+    + define_readers(_FILTER)
     + read_script(
         __name__,
         "read_processes.sh",

@@ -10,6 +10,7 @@ from pydantic import Field
 
 from bot.core.change.config_test import FIND_SERVER
 from bot.core.change.pid_files import SERVICE_FUNCTIONS
+from bot.core.server_config.reader import SORT_BY_LOAD_ORDER, define_reader, define_servers
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Probe, Reading
 from bot.core.visit.program import with_parameters
@@ -106,7 +107,11 @@ def _parse_names(text: str) -> list[str]:
     return sorted({sanitize_text(name, 255) for name in text.split()})
 
 
-READ_PERSISTENCE = read_script(__name__, "read_persistence.sh")
+READ_PERSISTENCE = (
+    define_servers("redis-server")
+    + define_reader(read_script(__name__, "pick_persistence.awk"))
+    + read_script(__name__, "read_persistence.sh", SORT_BY_LOAD_ORDER=SORT_BY_LOAD_ORDER)
+)
 
 PROBE = Probe(
     name="unit_details",

@@ -7,11 +7,15 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
+from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.inbound.inbox import Inbox
+from bot.adapters.slack.outbound.reply_to import RequestOrigin, from_body, to_body
 from bot.app import App
 from bot.core.errors import RequestError
 from bot.core.people import AccountStatus, Actor
 from bot.core.report.request import RunRequest
 from bot.core.show.private import LIMITS_LINE, PrivateKind, PrivateRequest
+from bot.engine.ports.value_kinds import SLACK_INBOX
 from bot.engine.show import private
 from netdiag_demo.slack import LocalSlack
 from tests.adapters.slack.whole_bot import serve_recordings
@@ -67,6 +71,26 @@ async def test_only_the_requester_sees_the_answer_and_it_is_not_stored(bot: Bot,
     assert not [reply for post in posts for reply in bot.slack.thread("#netops", post.ts) if "4711" in str(reply)]
     assert not [file for file in bot.home.rglob("*") if file.is_file() and content.encode() in file.read_bytes()]
     assert len(await bot.list_events("PrivateRead")) == earlier_count + 1
+
+
+@pytest.mark.parametrize(
+    "words", ["level=hunter2", "too many hunter2", "the hunter2 not found", "no hunter2", "in 5 s hunter2:"]
+)
+async def test_any_words_are_searched_for_and_not_stored(bot: Bot, words: str) -> None:
+    answer = await bot.ask("bob", f"/netdiag tail web-1 shop {words}")
+    assert f'matching "{words.rstrip(":")}' in answer
+    assert "Searched only the last 3 lines of /run/user/out" in answer
+    assert not [file for file in bot.home.rglob("*") if file.is_file() and b"hunter2" in file.read_bytes()]
+
+
+async def test_the_filters_of_an_earlier_release_are_removed(bot: Bot) -> None:
+    origin = RequestOrigin("T1", "U1", "bob", "C1")
+    for word in (CommandWord.TAIL, CommandWord.CONFIG, CommandWord.RUN):
+        body = to_body(origin, Command(word, "tail", params={"match": "leaked"}))
+        await bot.app.store.put_value(SLACK_INBOX, word.name, {"kind": "query", "body": body})
+    await Inbox(bot.app.store, {}, frozenset(), clock=bot.app.clock, bot="upgraded").recover()
+    assert await bot.app.store.find_value_keys(SLACK_INBOX, "leaked") == [(SLACK_INBOX, "RUN")]
+    assert from_body((await bot.app.store.get_value(SLACK_INBOX, "TAIL"))["body"])[0] == origin
 
 
 @pytest.mark.parametrize(("user", "reason"), [("dave", "guest"), ("carol", "policy.yaml")])

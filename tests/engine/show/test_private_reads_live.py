@@ -69,7 +69,9 @@ async def test_config_has_the_includes_and_the_proxy_but_no_key_file(host: Gener
         "/etc/nginx/nginx.conf": ["2 http { include conf.d/*.conf; include shop.key; }"],
         "/etc/nginx/conf.d/shop.conf": [f"1 {SETTING};", "2 proxy_set_header X-Token ***"],
     }
-    assert [note.split()[0] for note in answer.notes] == ["/etc/nginx/conf.d/key.conf", "/etc/nginx/shop.key"]
+    guess, *key_notes = answer.notes
+    assert "is a guess" in guess  # this nginx is not the distribution's, and has no -c
+    assert [note.split()[0] for note in key_notes] == ["/etc/nginx/conf.d/key.conf", "/etc/nginx/shop.key"]
     assert [reason.split()[0] for reason in answer.unread] == ["/etc/nginx/conf.d/private.conf"]
 
 

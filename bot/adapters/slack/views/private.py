@@ -14,7 +14,7 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.adapters.slack.views.counts import limit_lines
-from bot.core.show.private import Excerpt, PrivateAnswer, PrivateKind
+from bot.core.show.private import MASKING_NOTE, Excerpt, PrivateAnswer, PrivateKind
 from bot.core.text import escape_line
 
 MAX_LINE_LENGTH = 400
@@ -24,7 +24,7 @@ MAX_TAIL_CHARACTERS = 800
 MIN_TAIL_LINES = 2
 MAX_FILES = 20
 MAX_CONFIG_CHARACTERS = 6_000
-PRIVACY_NOTE = "Only you can see this, and it is not stored. Secrets that netdiag recognizes are shown as ***."
+PRIVACY_NOTE = f"Only you can see this, and it is not stored. {MASKING_NOTE}"
 
 
 def build_private_answer(answer: PrivateAnswer) -> Message:

@@ -2,7 +2,7 @@
 #
 # DIRECTORY in the environment is the escaped path that was listed as ".". `lister` is "root" or "nobody", and `base` is
 # "/" if every user can reach that directory. A directory of root that was not entered is printed as
-# "private|shared GID BASE PATH".
+# "private|shared GID BASE PATH", and a symlink as "link PATH".
 
 # Returns whether every user can reach what is at a path.
 function is_reachable(path) {
@@ -27,6 +27,10 @@ function print_row(owner, mode, group, written, path,   absolute, start) {
 }
 failure != "" {
   if (!has_failed++) print "unread", failure, 1, ENVIRON["DIRECTORY"]
+  next
+}
+mode ~ /^l/ {
+  print "link", join_path(ENVIRON["DIRECTORY"], path)
   next
 }
 lister == "root" && owner == 0 && mode ~ /^d....-..-/ {

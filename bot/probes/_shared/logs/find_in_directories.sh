@@ -21,14 +21,27 @@ list_directory() {
 # Arguments: base, escaped path.
 list_private() {
   list_directory root "$1" "$2" timeout "$MAX_LISTING_SECONDS" find . $PRUNE_TESTS -o \
-    \( -type d ! \( -user 0 ! -perm /022 \) -prune -o -type d ! -perm -001 -o $RECENT_LOG_TESTS \)
+    \( -type d ! \( -user 0 ! -perm /022 \) -prune -o -type d ! -perm -001 -o $LINK_TESTS -o $RECENT_LOG_TESTS \)
 }
 
 # Lists a directory that others can write, without privileges.
 # Arguments: base, escaped path, its group.
 list_shared() {
   list_directory nobody "$1" "$2" run_as "$NOBODY" "$3" host '"$@"' find . $PRUNE_TESTS -o \
-    \( -type d ! -path . ! \( -user 0 -perm -005 \) -prune -o $RECENT_LOG_TESTS \) 6>&-
+    \( -type d ! -path . ! \( -user 0 -perm -005 \) -prune -o $LINK_TESTS -o $RECENT_LOG_TESTS \) 6>&-
+}
+
+# Lists the directory that a symlink of root leads to, as after a move to another disk.
+# Arguments: its escaped path; $path has the plain one.
+list_link() {
+  resolve_directory "$path" || return 0
+  case $resolved/ in "$system_logs"/* | "$pod_logs"/ | "$docker_logs"/) return 0 ;; esac
+  if resolve_trusted_link "$path"; then
+    escape_path "$resolved"
+    expand_directories $((levels - 1)) "$(list_private closed "$escaped")"
+  else
+    printf '%s\n' "unread unreadable 1 $1"
+  fi
 }
 
 # Prints rows, and replaces each directory of root with what is in it.
@@ -40,6 +53,8 @@ expand_directories() {
     set -- $row
     case $levels:$1 in
       0:private | 0:shared) printf '%s\n' "unread skipped 1 $4" ;;
+      0:link) ;;
+      *:link) unescape_path "$2" && [ -d "$path" ] && (list_link "$2") ;;
       *:private) (expand_directories $((levels - 1)) "$(list_private "$3" "$4")") ;;
       *:shared) (expand_directories $((levels - 1)) "$(list_shared "$3" "$4" "$2")") ;;
       *) printf '%s\n' "$row" ;;

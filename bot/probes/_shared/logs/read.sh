@@ -20,6 +20,12 @@ resolve_directory() {
   cd /
 }
 
+# Like resolve_directory, but only for root's symlink that names its directory without a further one.
+# Arguments: path.
+resolve_trusted_link() {
+  link_text=$(readlink "$1") && [ "$(stat -c %u "$1")" = 0 ] && resolve_directory "$1" && [ "$resolved" = "${link_text%/}" ]
+}
+
 # Sets the variables that the other functions need, and turns globbing off. If logs may not be read, says so and fails.
 prepare_logs() {
   may_read logs && read -r log_token </proc/sys/kernel/random/uuid && log_clock=$(date '+%s %z') || return

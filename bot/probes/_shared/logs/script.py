@@ -117,6 +117,7 @@ SEARCH_LOGS = (
     + read_script(
         __name__,
         "find_in_directories.sh",
+        LINK_TESTS="-type l -user 0 ! -path ./*/* ! -name audit",
         FIND_IN_DIRECTORIES=_RECORDS
         + read_script(__name__, "find_in_directories.awk", NOBODY=NOBODY, UNUSED_GROUP=UNUSED_GROUP),
     )
