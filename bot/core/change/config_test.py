@@ -22,7 +22,7 @@ CONFIG_TESTS = {
 """The test of each kind of server, as the card names it."""
 
 _RUN_TEST_SCRIPT = (
-    define_servers("apache2", *CONFIG_TESTS)
+    define_servers(*CONFIG_TESTS)
     + define_walker(read_script(__name__, "config_test.list_loaded.awk"))
     + read_script(__name__, "config_test.run.sh")
 )

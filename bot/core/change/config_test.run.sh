@@ -91,7 +91,7 @@ check_loaded_files() {
 }
 
 set -f
-select_server "$software" || skip unresolved
+case $software in apache) select_server httpd ;; *) select_server "$software" ;; esac || skip unresolved
 default=$(eval "$config_settings" && echo "${CONFIG_DEFAULTS%% *}")
 options='' include_directory='' module_directory='' root=
 require_trusted "$program" ''

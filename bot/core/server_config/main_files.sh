@@ -6,7 +6,7 @@
 # Like read_arguments, but also for the titles of nginx, php-fpm and sshd, which still contain the arguments.
 read_server_arguments() {
   read_arguments
-  case ${arguments%%"$line_break"*} in
+  case $arguments in
     *': master process '* | 'sshd: '*)
       arguments=$(printf '%s\n' "$arguments" | awk '
         sub(/^.* process [(]/, "process\n") {

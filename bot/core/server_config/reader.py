@@ -25,7 +25,7 @@ def define_servers(*names: str) -> str:
     It sets $config_settings to code that exports the server's row of the table, with each field as CONFIG_FIELD.
     """
     servers = [server for server in SERVERS if not names or server.process.rstrip("*") in names]
-    cases = "".join(f"    {_list_names(server)}) config_settings={quote(_export(server))} ;;\n" for server in servers)
+    cases = "".join(f"    {server.process}) config_settings={quote(_export(server))} ;;\n" for server in servers)
     return f"select_server() {{\n  case $1 in\n{cases}    *) return 1 ;;\n  esac\n}}\n"
 
 
@@ -38,10 +38,6 @@ def define_reader(consumer: str) -> str:
     """`read_config` and `read_process_config`, for a script that runs without privileges."""
     files = read_script(__name__, "files.sh", MAX_FILE_BYTES=MAX_FILE_BYTES)
     return define_walker(consumer) + files + read_script(__name__, "main_files.sh")
-
-
-def _list_names(server: Server) -> str:
-    return " | ".join((server.process, *server.aliases))
 
 
 def _export(server: Server) -> str:

@@ -48,7 +48,7 @@ class Server:
     """The usual main files. "./" is the working directory, and any other relative path needs `prefix_option`."""
     syntax: Syntax
     aliases: tuple[str, ...] = ()
-    """Other names of its unit, its process, or its directories in /etc and /var/log."""
+    """Other names of its unit or its directory in /etc."""
     prefix_option: str = ""
     """Names the directory of a relative main file."""
     extra_option: str = ""
@@ -91,6 +91,22 @@ _REDIS = Server(
     ("redis",),
     default_port="6379",
     hides_arguments=True,
+)
+_POSTGRES = Server(
+    "postgres",
+    "(--|-c)?config[_-]file",
+    "postgresql.conf ./postgresql.conf",
+    Syntax(
+        comment="#",
+        include="include(_dir|_if_exists)?|(hba|ident)_file",
+        optional="include_if_exists",
+        relative_to="file",
+        directory="*.conf",
+    ),
+    ("postgresql", "postgresql-*"),
+    prefix_option="-D",
+    also="./postgresql.auto.conf ./pg_hba.conf ./pg_ident.conf",
+    when_stopped="/etc/postgresql/*/*/postgresql.conf",
 )
 NETWORK = "network"
 
@@ -175,22 +191,8 @@ SERVERS = (
         Syntax(comment=";", line_comment="#", include="include", relative_to="prefix"),
         ("php*-fpm",),
     ),
-    Server(
-        "postgres",
-        "(--|-c)?config[_-]file",
-        "postgresql.conf ./postgresql.conf",
-        Syntax(
-            comment="#",
-            include="include(_dir|_if_exists)?|(hba|ident)_file",
-            optional="include_if_exists",
-            relative_to="file",
-            directory="*.conf",
-        ),
-        ("postgresql", "postgresql-*", "postmaster"),
-        prefix_option="-D",
-        also="./postgresql.auto.conf ./pg_hba.conf ./pg_ident.conf",
-        when_stopped="/etc/postgresql/*/*/postgresql.conf",
-    ),
+    _POSTGRES,
+    replace(_POSTGRES, process="postmaster", aliases=()),
     _REDIS,
     replace(_REDIS, process="valkey-server", defaults="/etc/valkey/*.conf /etc/redis/*.conf", aliases=("valkey",)),
     Server("squid", "-f", "/etc/squid/squid.conf", Syntax(word_comment="#", include="include", include_list=True)),

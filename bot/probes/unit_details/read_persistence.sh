@@ -2,7 +2,7 @@
 # It prints nothing if a file cannot be read.
 # shellcheck disable=SC2154 # set by the file functions and select_server
 
-select_server redis && eval "$config_settings"
+select_server redis-server && eval "$config_settings"
 printf '%s\n' "$1" | tr -d '"\047' | while read -r directive value; do
   if [ "$directive" = include ]; then
     make_absolute "$value"
