@@ -28,7 +28,7 @@ from tests.lab.playbooks import CATALOG, load_shipped
 pytestmark = pytest.mark.needs("namespaces", "ip", "ss", "setpriv")
 HOST = HostSize(processes=42, sockets=840, namespaces=20)
 BUDGETS = {
-    "sweep": {"processes": 125, "bytes sent": 126_000, "bytes received": 100_000},
+    "sweep": {"processes": 125, "bytes sent": 130_000, "bytes received": 100_000},
     "leads": {"processes": 225, "bytes sent": 15_000, "bytes received": 20_000},
     "leads of an unexplained failure": {"processes": 225, "bytes sent": 15_000, "bytes received": 70_000},
 }

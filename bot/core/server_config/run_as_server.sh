@@ -19,7 +19,12 @@ print_unit_config_path() {
 
 # Prints a process's supplementary groups, each after a comma.
 # Arguments: pid.
-print_groups() { sed -nE '/^Groups:/{s/[^0-9]+/,/g; s/,$//; p;}' "/proc/$1/status"; }
+print_groups() {
+  while read -r status_key numbers; do
+    # shellcheck disable=SC2086 # one word for each number
+    [ "$status_key" != Groups: ] || [ -z "$numbers" ] || printf ',%s' $numbers
+  done <"/proc/$1/status"
+}
 
 # Like run_as_process, but with all groups of the process. Call select_server first. The script's arguments are the
 # main file that its unit names and its hostname, where those matter.
