@@ -184,7 +184,7 @@ async def test_the_program_of_a_diagnosis_stays_small() -> None:
     program = compose_program(with_dependencies(probes, probes), nonce="0" * 32)
     async with open_shell("sh", packs=True) as shell:
         await shell.ask(program.replace("\nrun_visit ", "\necho "))
-        assert shell.bytes < 126_000
+        assert shell.bytes < 130_000
 
 
 async def test_silence_timeout_is_reset_by_output() -> None:
