@@ -56,7 +56,12 @@ IncludeOptional conf/*.cfg
 END
 cat >/etc/init.d/shop <<END
 #!/bin/sh
-[ "\\$1" = start ] || {{ kill "\\$(cat /run/shop.pid)"; sleep 1; rm -f /run/shop.pid; }}
+if [ "\\$1" != start ]; then
+  # keepalived takes a second or more to stop, and then deletes the PID file, even that of its successor.
+  pid=\\$(cat /run/shop.pid); kill "\\$pid"
+  while [ -e "/proc/\\$pid/exe" ]; do sleep 0.05; done
+  rm -f /run/shop.pid
+fi
 $(command -v "${{1%% *}}") ${{1#* }} </dev/null >/dev/null 2>&1 || exit
 until [ -s /run/shop.pid ]; do sleep 0.01; done
 END

@@ -18,7 +18,8 @@ class Phone:
     def __init__(self, page: Page, screenshot_dir: Path | None) -> None:
         self.page = page
         self.screenshot_dir = screenshot_dir
-        self.messages = page.get_by_role("log", name="Messages in").locator("[data-ts]")
+        self.channel = page.get_by_role("log", name="Messages in")
+        self.messages = self.channel.locator("[data-ts]")
 
     def send_next(self, command: str, answer: str) -> Locator:
         """Send the suggested command, and return the message that contains the answer."""
@@ -28,6 +29,16 @@ class Phone:
         expect(message).to_be_visible(timeout=TIMEOUT_MS)
         self.screenshot(command.partition(" ")[0])
         return message
+
+    def open_thread(self, message: Locator) -> None:
+        """Wait until the thread covers the channel. Both have some of the same buttons, and a click that has found
+        the channel's would keep waiting for it after it is hidden."""
+        message.get_by_role("button", name="view thread").click()
+        expect(self.channel).to_be_hidden(timeout=TIMEOUT_MS)
+
+    def close_thread(self) -> None:
+        self.page.get_by_role("button", name="Close thread").click()
+        expect(self.channel).to_be_visible(timeout=TIMEOUT_MS)
 
     def switch_to(self, name: str) -> None:
         self.page.get_by_role("button", name="Switch user").click()

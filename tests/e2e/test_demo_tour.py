@@ -25,11 +25,11 @@ def test_suggestions_lead_through_all_five_operations(phone: Phone, demo: Demo) 
     page = phone.page
     await_clients(demo, failing=True)
     phone.screenshot("start")
-    phone.send_next("node-3", "nginx is dropping connections").get_by_role("button", name="view thread").click()
+    phone.open_thread(phone.send_next("node-3", "nginx is dropping connections"))
     phone.approve("Bob", lambda: demo.somaxconn() == 4096)
     await_clients(demo, failing=False)
     phone.screenshot("fixed")
-    page.get_by_role("button", name="Close thread").click()
+    phone.close_thread()
 
     phone.send_next("sockets node-4", "node-4.*legacy")
     phone.send_next("queues node-3", "node-3.*queue.*/4,?096")

@@ -37,9 +37,8 @@ def test_a_lost_change_is_applied_again_and_made_permanent(phone, demo):
     send("changes list --lost --host node-1")
     show("1 lost change on node-1", "lost-list")
     card = phone.messages.filter(has_text="the change is no longer in effect").first
-    card.get_by_role("button", name="view thread").click()
-    # The card in the channel has the same button, until the thread covers it.
-    apply_again = page.get_by_role("complementary", name="Thread").get_by_role("button", name="Apply again").last
+    phone.open_thread(card)
+    apply_again = page.get_by_role("button", name="Apply again").last
     expect(apply_again).to_be_visible(timeout=TIMEOUT_MS)
     phone.screenshot("lost-thread")
     apply_again.click()

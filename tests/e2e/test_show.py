@@ -65,10 +65,9 @@ def test_a_recheck_clears_the_symptoms_in_a_digest(sweep: dict[str, str], phone:
     wait_until(has_reloaded, every=1)
     digest = ask(phone, "sweep balancers now", "the balancers sweep", "digest")
     expect(digest).to_contain_text(re.compile("IPVS is still sending.*Symptoms.*client-1", re.DOTALL))
-    digest.get_by_role("button", name="view thread").click()
-    expect(digest).to_be_hidden(timeout=TIMEOUT_MS)  # until then, "Switch user" is the channel's button
+    phone.open_thread(digest)
     phone.approve("Bob", lambda: ":8000" not in demo.ssh("lb-1", "ipvsadm -Ln"))
-    page.get_by_role("button", name="Close thread").click()
+    phone.close_thread()
     expect(digest).to_contain_text("Recovery is not confirmed", timeout=TIMEOUT_MS)
 
     send_command(page, "/netdiag client-1,web-2")
