@@ -198,6 +198,9 @@ findings:
       send_q: {value: q.send_q, label: Backlog, unit: connections}
       acceptor: {value: 'a.process + "[" + string(a.pid) + "]"', label: Process}
       unit: {value: q.unit, label: Service}
+      top_client:
+        value: 'has(left_open.tables) && size(tables) > 0 ? tables[0].top_client : ""'
+        label: Client with the most connections
       namespace: {value: q.netns_label, label: Network namespace}
     inspect:
       - run: ls /proc/{a.pid}/fd | wc -l

@@ -78,21 +78,35 @@ findings:
     as: b
     let:
       ports: links.links.filter(p, p.master == b.name && p.admin_up)
-      small: ports.filter(p, p.mtu < b.mtu)
+      # A bridge takes its MTU from a tunnel port, but the containers on it keep theirs.
+      guests: ports.filter(p, p.name.matches("^(veth|tap|vnet)"))
+      narrow_tunnels: >-
+        ports.filter(p, (p.kind in ["vxlan", "geneve"] || p.name.startsWith("gre")) && guests.exists(g, g.mtu > p.mtu))
+      small: ports.filter(p, p.mtu < b.mtu || p.name in narrow_tunnels.map(t, t.name) && links.mss_clamped != true)
+      only_guests: small.all(p, p.mtu >= b.mtu)
+      guest_mtu: guests.filter(g, guests.all(o, g.mtu >= o.mtu))[0].mtu
       small_ports: small.map(p, p.name + " " + string(p.mtu))
       smallest_mtu: small.filter(p, small.all(o, p.mtu <= o.mtu))[0].mtu
     where: b.kind == "bridge" && b.admin_up
     # A bridge uses the smallest MTU of its ports by default, so a larger one was set manually.
     when: small.size() > 0
-    severity: warning
+    # Only the host's end of a veth pair is read, and the container's end may have a smaller MTU.
+    severity: {warning: "!only_guests", else: info}
     scope:
       bridge: b.name
-    summary: >-
-      bridge {b.name} has MTU {b.mtu}, but the MTU is smaller on {size(small)} of its {size(ports)} ports
-      ({listing(small_ports, 3)})
+    summary:
+      - when: only_guests
+        text: >-
+          the containers' ports on {b.name} have MTU {guest_mtu}, but the tunnel {small[0].name} has MTU {small[0].mtu}
+      - text: >-
+          bridge {b.name} has MTU {b.mtu}, but the MTU is smaller on {size(small)} of its {size(ports)} ports
+          ({listing(small_ports, 3)})
     impact: large transfers through {b.name} may hang
     resolved: "{b.name} and its ports have matching MTUs"
-    cause: "{b.name} has MTU {b.mtu}, but some of its ports have a smaller one, and cannot carry its largest frames."
+    cause:
+      - when: only_guests
+        text: The containers' ports have MTU {guest_mtu}, but the tunnel {small[0].name} carries only {small[0].mtu}.
+      - text: "{b.name} has MTU {b.mtu}, but some of its ports have a smaller one, and cannot carry its largest frames."
     explanation: >-
       A bridge silently drops frames that exceed the MTU of the outgoing port, and sends no ICMP error. Connections
       through those ports open normally, then hang on the first large packet.
@@ -104,12 +118,15 @@ findings:
       - run: "ip link show dev {b.name}"
       - run: "ip link show master {b.name}"
     manual_steps:
-      - text: Lower the bridge's MTU to match the smallest port MTU
+      - when: only_guests
+        text: Lower the containers' MTU to {smallest_mtu}
+      - when: "!only_guests"
+        text: Lower the bridge's MTU to match the smallest port MTU
         run: "ip link set dev {b.name} mtu {smallest_mtu}"
       - text: Use the same MTU on the other ports and the devices behind them, and add it to the network configuration
     explains: [pmtu-black-hole]
     notes:
-      - Ports with a larger MTU than the bridge are not reported, because everything the bridge sends fits.
+      - Ports with a larger MTU than the bridge are reported only if they lead to containers or VMs, beside a tunnel.
       - >-
         A tunnel needs a smaller MTU than its underlying NIC. The difference is not reported unless both are attached to
         the same bridge.
@@ -164,6 +181,7 @@ findings:
       overhead: {value: overhead, label: Encapsulation overhead, unit: bytes}
       carriers: {value: 'underlay.map(p, p.name + " " + string(p.mtu)).take(10)', label: NIC MTU}
       kind: {value: t.kind, label: Type}
+      bridge: {value: t.master, label: Port of}
     inspect:
       - run: "ip -d link show"
     manual_steps:

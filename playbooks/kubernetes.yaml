@@ -54,7 +54,8 @@ findings:
       - text: >-
           Fix what the log reports, such as a blocked route to the API server, then delete that pod to restart it, or
           restart k3s or MicroK8s
-    explains: [ipvs-blackhole-real-server, ipvs-differs-from-peers, ipvs-address-not-local, ipvs-no-weight]
+    explains: [ipvs-blackhole-real-server, ipvs-differs-from-peers, ipvs-address-not-local, ipvs-no-weight,
+      path-no-service-rules]
     notes:
       - A long time since the last sync is normal. Some versions sync only once an hour unless something changes.
       - This finding can appear for a few seconds when kube-proxy or the API server restarts.

@@ -223,7 +223,9 @@ findings:
     confirm: 2 of 3
     severity: warning
     scope: {netns: q.netns, process: q.process, local: q.local, pid: q.pid}
-    summary: "{q.owner.process_label} on {q.local} in {q.netns_label}: accept queue at {q.recv_q} of {q.send_q}"
+    # The kernel admits one connection more than the backlog.
+    summary: >-
+      {q.owner.process_label} on {q.local} in {q.netns_label}: accept queue at {min(q.recv_q, q.send_q)} of {q.send_q}
     impact:
       - {when: q.recv_q >= q.send_q, text: "{q.owner.process_label} has a full accept queue"}
       - text: "{q.owner.process_label} is close to dropping connections"

@@ -32,6 +32,8 @@ findings:
     cause:
       - when: switched_off
         text: Its unit is {programs.switched_off[name]}, probably on purpose, but `expect.programs` still lists it.
+      - when: name in programs.failures
+        text: Its service has failed. It {programs.failures[name].reason}.
       - text: No running process or service has this name.
     explanation: >-
       The inventory expects {name} to be running on this host, but no matching process or service was found. The program
@@ -43,7 +45,7 @@ findings:
     inspect:
       - run: ps -eo pid,user,comm | grep -F -- {name}
     fixes:
-      - when: "!switched_off"
+      - when: "!switched_off && !(name in programs.failures && programs.failures[name].persists)"
         steps:
           - service.restart: {unit: "{name}"}
     manual_steps:

@@ -25,6 +25,9 @@ findings:
         delta(id, "RetransSegs") - ("TCPSynRetrans" in counters.value ? delta(id, "TCPSynRetrans") : 0)
       sent: delta(id, "OutSegs")
       percent: 100.0 * double(retransmitted) / double(max(1, sent))
+      # OutSegs does not include retransmissions.
+      all_sent: sent + retransmitted
+      share: 100.0 * double(retransmitted) / double(max(1, all_sent))
       connections: tcp_retransmits.connections.filter(c, c.netns == id && c.state == "ESTAB")
       # A lossy path causes many recoveries, and also drops retransmissions. A transfer that overshoots a queue loses
       # more at once than the 45 segments of one GSO packet.
@@ -39,13 +42,13 @@ findings:
       warning: "!in_bursts"
       else: info
     scope: {netns: id}
-    summary: "{label}: {percent}% of segments were retransmitted ({retransmitted} of {sent})"
+    summary: "{label}: {share}% of segments were retransmissions ({retransmitted} of {all_sent})"
     impact:
       - when: label == "host"
-        text: TCP is retransmitting {about(percent)}% of its segments
+        text: TCP is retransmitting {about(share)}% of its segments
       - text: TCP is retransmitting in {label}
     resolved: the retransmission rate is back to normal
-    cause: "{about(percent)}% of TCP segments are not acknowledged in time, and have to be retransmitted."
+    cause: "{about(share)}% of TCP segments are not acknowledged in time, and have to be retransmitted."
     explanation: >-
       Segments or their ACKs are being lost, delayed or reordered. If one peer stands out in the evidence, check the
       path to it. If all peers are affected, check this host's interfaces and queues first, then the network.
@@ -59,12 +62,12 @@ findings:
       when: percent > 5.0 * params.percent
       # A bulk transfer that fills a shaped link retransmits several percent, without harming anyone.
       warning: percent > 20.0 * params.percent && !in_bursts
-      summary: "{count} of {sent} TCP segments were retransmitted{in_netns(label)}"
+      summary: "{count} of {all_sent} TCP segments were retransmitted{in_netns(label)}"
       impact: TCP lost packets{in_netns(label, 16)}
     evidence:
-      percent: {value: percent, label: Retransmission rate, unit: "%"}
+      percent: {value: share, label: Retransmission rate, unit: "%"}
       segments_sent_again: {value: retransmitted, label: Segments retransmitted}
-      segments_sent: {value: sent, label: Segments sent}
+      segments_sent: {value: sent, label: New segments sent}
       timeouts: {value: 'delta(id, "TCPTimeouts")', label: Timeouts}
       lost_again: {value: 'delta(id, "TCPLostRetransmit")', label: Lost retransmissions, unit: segments}
       peers: {value: "connections.map(c, c.peer_address).tally().take(5)", label: Peers}

@@ -321,6 +321,9 @@ findings:
       fd_limit: {value: p.fd_limit, label: Limit, unit: file descriptors}
       filled: {value: double(descriptors) / double(p.fd_limit), label: Usage, unit: share}
       sockets: {value: p.sockets, label: Sockets}
+      top_client:
+        value: 'has(left_open.tables) && size(tables) > 0 ? tables[0].top_client : ""'
+        label: Client with the most connections
       established:
         value: '"established" in p.by_state ? p.by_state["established"] : 0'
         label: Established
@@ -343,7 +346,8 @@ findings:
               nofile={target}`
           - {when: p.unit != "", text: "To keep that, raise LimitNOFILE= in {p.unit}"}
           - text: To keep that, raise LimitNOFILE= in its service unit
-    explains: [accept-queue-slow, clients-not-accepted, server-at-own-limit, server-closes-connections]
+    explains: [accept-queue-slow, accept-queue-overflow, accept-queue-near-full, accept-queue-bursts, backlog-capped,
+      clients-not-accepted, server-at-own-limit, server-closes-connections]
     notes:
       - "For a leak, netdiag reports `descriptor-leak`, `close-wait-leak` or `tcp-socket-leak` as the cause."
       - A large number of file descriptors is not a problem if the process's limit allows for it.

@@ -114,7 +114,7 @@ findings:
       critical: cookies > 1000.0
       else: warning
     scope: {netns: id}
-    summary: "{label}: sending {cookies} SYN cookies/s; {returned} of {sent} were returned"
+    summary: "{label}: sending {cookies} SYN cookies/s; {min(returned, sent)} of {sent} were returned"
     impact: a SYN queue is full; clients are relying on SYN cookies
     resolved: clients are connecting without SYN cookies again
     cause:

@@ -22,7 +22,7 @@ import structlog
 from playwright.async_api import Browser, BrowserContext, Page, async_playwright
 
 from bot.adapters.slack.inbound import accept
-from bot.core.visit import output, program
+from bot.core.visit import program
 from bot.core.visit.probe import Probe
 from bot.core.visit.program import section_seconds
 from netdiag_demo.slack import DeliveryTiming
@@ -74,7 +74,7 @@ def _extended_probe_timeout(probe: Probe[Any]) -> str:
 
 MIN_SHIPPED_TIMEOUT_SECONDS = 5
 """Probes with a shorter timeout are defined by tests that wait for it to expire."""
-program.section_seconds = output.section_seconds = _extended_probe_timeout
+program.section_seconds = _extended_probe_timeout
 # At the lowest priority, a visit would not end while other tests keep the machine busy.
 program.RUN_VISIT = program.RUN_VISIT.replace("renice -n 19", "renice -n 0")
 # A busy machine can pause a test for longer than Slack's three seconds. Tests of the deadlines set their own.

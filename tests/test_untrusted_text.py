@@ -143,6 +143,8 @@ PROBES_WITHOUT_NAMES = frozenset({
     "recent_logs",  # fixed phrases, and the names of logs: tests/probes/test_recent_logs.py
     "units", "unit_details", "unit_states",  # systemd and init accept only letters, digits and a few symbols
     "flow_units",  # as units
+    "flow_idle", "unit_failures",  # addresses, numbers and fixed phrases
+    "flow_holders",  # as unread_sockets
     "flow_conntrack",  # fixed words
 })  # fmt: skip
 _FILE = re.compile(r"/proc/\d+/(?:task/\d+/)?(?:stat|comm):")

@@ -19,7 +19,7 @@ from bot.core.hosts.selector import select_hosts
 from bot.core.report.request import RunRequest
 from bot.core.visit.probe import Probe
 from bot.core.visit.probe_rules import list_models
-from bot.core.visit.program import with_dependencies
+from bot.core.visit.program import extend_timeouts, with_dependencies
 from bot.engine.diagnosis.raw_visit import RawVisit, run_visit
 from bot.settings import Settings
 
@@ -59,7 +59,8 @@ async def start_visits(settings: Settings, request: RunRequest) -> AsyncIterator
     ) -> RawVisit:
         if failure := await login:  # a second attempt would double the wait, and the failed logins that the host counts
             return selected_probes, "", early.started, failure
-        return await run_visit(shell, clock, host, selected_probes, settings.window)
+        extended_probes = extend_timeouts(selected_probes, settings.probe_timeout_factor)
+        return await run_visit(shell, clock, host, extended_probes, settings.window)
 
     async with AsyncExitStack() as stack:
         stack.push_async_callback(shell.close)

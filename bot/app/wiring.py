@@ -44,6 +44,7 @@ from bot.engine.faults.history import FaultHistory
 from bot.engine.faults.silences import SilenceService
 from bot.engine.kubernetes import Kubernetes
 from bot.engine.lazy_path import LazyPathService
+from bot.engine.login_retry import RetryingShell
 from bot.engine.metrics.counting_shell import CountingShell
 from bot.engine.metrics.port import Meter, NoMeter
 from bot.engine.operations import OperationsService
@@ -304,7 +305,7 @@ async def open_app(
         shell = HostShell(inventory, settings.ssh_config, trusts_inventory=not is_service)
     meter = create_meter(settings)
     directory = AccountDirectory()
-    visit_shell = CountingShell(shell, meter, "visit")
+    visit_shell = CountingShell(RetryingShell(shell, settings.login_retry), meter, "visit")
     clusters = Kubernetes(inventory, KubernetesClient(allow_exec_login=not is_service), clock)
     observer = Observer(
         visit_shell,
@@ -317,6 +318,7 @@ async def open_app(
         test_connections=settings.test_connections,
         early_visits=early.visits if early else {},
         store=store,
+        timeout_factor=settings.probe_timeout_factor,
     )
     change_service = ChangeService(
         store=store,
@@ -331,6 +333,7 @@ async def open_app(
         kubernetes=clusters,
         history=store.history,
         ready_timeout=settings.ready_timeout,
+        login_retry=settings.login_retry,
         test_connections=settings.test_connections,
         paths=LazyPathService(base_inventory, playbooks, observer, clock, settings.concurrency),
     )

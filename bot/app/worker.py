@@ -53,7 +53,14 @@ async def run_worker(settings: Settings, stop: asyncio.Event, reload: asyncio.Ev
     shell = HostShell(inventory, settings.ssh_config, trusts_inventory=False)
     clusters = Kubernetes(inventory, KubernetesClient(allow_exec_login=False), clock)
     observer = Observer(
-        shell, clock, catalog, settings.window, inventory.expect, inventory.expect_at, kubernetes=clusters
+        shell,
+        clock,
+        catalog,
+        settings.window,
+        inventory.expect,
+        inventory.expect_at,
+        kubernetes=clusters,
+        timeout_factor=settings.probe_timeout_factor,
     )
 
     async def read_hosts() -> None:

@@ -66,6 +66,7 @@ from bot.engine.diagnosis.watch import watch_hosts
 from bot.engine.faults.history import FaultHistory, checked_scope, exclude_expected_findings
 from bot.engine.lazy_path import LazyPathService
 from bot.engine.leads.finder import KnownLeads, LeadFinder, collect_known_leads
+from bot.engine.login_retry import retry_logins
 from bot.engine.pinned import pin_files
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import HoldReason
@@ -115,6 +116,13 @@ class OperationsService:
     async def _diagnose_once(self, request: RunRequest, run: str, on_progress: Callable[[RunProgress], None]) -> Report:
         pinned_service = pin_files(self)
         plan = await pinned_service._plan_diagnosis(request, run)
+        with retry_logins([host.name for host in plan.hosts], on_progress) as report_progress:
+            return await self._run_diagnosis(pinned_service, plan, report_progress)
+
+    async def _run_diagnosis(
+        self, pinned_service: "OperationsService", plan: PlannedRun, on_progress: Callable[[RunProgress], None]
+    ) -> Report:
+        request = plan.request
         get_hold_reason = await self._hold_reason(plan.hosts, request.actor)
         now = self.clock.now()
         silences = await self._read_silences(now)
@@ -265,7 +273,8 @@ class OperationsService:
             raise RequestError(f"{request.kind} reads one host, but {request.target} selects {1 + len(other_hosts)}")
         event = private.build_event(request, account, host, self.observer)
         await private.authorize(self.store, event, account, is_in_policy=self._is_policy_user(account.actor))
-        return await private.PrivateReader(self.observer, host, request).read()
+        with retry_logins([host.name], lambda _progress: None):
+            return await private.PrivateReader(self.observer, host, request).read()
 
     async def trace_path(
         self, question: PathQuestion, actor: Actor, on_progress: Callable[[RunProgress], None]
@@ -275,9 +284,16 @@ class OperationsService:
         if question.capture:
             await self._authorize_capture(question, actor)
         pinned_service = pin_files(self)
-        report = await pinned_service._path_service.trace(
-            replace(question, with_diagnosis=True), actor, on_progress, may_leave=lambda: self._is_policy_user(actor)
-        )
+        destinations = [
+            host.name for host in self.inventory.hosts.values() if question.destination in (host.name, host.address)
+        ]
+        with retry_logins([question.host, *destinations], on_progress) as report_progress:
+            report = await pinned_service._path_service.trace(
+                replace(question, with_diagnosis=True),
+                actor,
+                report_progress,
+                may_leave=lambda: self._is_policy_user(actor),
+            )
         report = report.model_copy(update={"unlogged": await record_path(self.store, actor, report)})
         early_verdict = EarlyVerdict(on_progress)
         get_verdict = partial(
@@ -344,8 +360,12 @@ class OperationsService:
         self, change_request: DirectChangeRequest, account: AccountStatus, on_progress: Callable[[RunProgress], None]
     ) -> ChangeRecord:
         run = new_run_id(self.clock)
-        on_progress(RunProgress(run, 0, 1, f"reading {sanitize_text(change_request.target)}"))
-        return await self.change_service.request_change(change_request, account, run)
+        hosts: Sequence[Host] = ()
+        with suppress(RequestError):  # the request itself reports the error, or resolves a target that is a pod
+            hosts = select_hosts(self.inventory, change_request.target)
+        with retry_logins([host.name for host in hosts], on_progress) as report_progress:
+            report_progress(RunProgress(run, 0, 1, f"reading {sanitize_text(change_request.target)}"))
+            return await self.change_service.request_change(change_request, account, run)
 
     async def list_targets(self, target: str, action: str, account: AccountStatus | None = None) -> Sequence[Target]:
         return await self.change_service.list_targets(target, action, account)

@@ -32,6 +32,7 @@ from bot.engine.diagnosis.run import (
     new_run_id,
     shorten_names,
 )
+from bot.engine.login_retry import retry_logins
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import StorePort
 from bot.engine.read_log import try_append
@@ -129,13 +130,15 @@ class TableReader:
         run = new_run_id(self.clock)
         started = self.clock.now()
         results: dict[str, T] = {}
-        on_progress(RunProgress(run, 0, len(hosts), "reading " + shorten_names([host.name for host in hosts])))
+        names = [host.name for host in hosts]
 
         async def on_visit(host: Host, visit: VisitResult) -> None:
             results[host.name] = await compute(is_large_visit(visit), build_table, host, visit)
-            on_progress(RunProgress(run, len(results), len(hosts), f"{host.name}: {summarize(results[host.name])}"))
+            report_progress(RunProgress(run, len(results), len(hosts), f"{host.name}: {summarize(results[host.name])}"))
 
-        await visit_hosts(observer, hosts, probes, concurrency=self.concurrency, on_visit=on_visit)
+        with retry_logins(names, on_progress) as report_progress:
+            report_progress(RunProgress(run, 0, len(hosts), f"reading {shorten_names(names)}"))
+            await visit_hosts(observer, hosts, probes, concurrency=self.concurrency, on_visit=on_visit)
         seconds = round((self.clock.now() - started).total_seconds(), 3)
         fields = {"run": run, "started": format_timestamp(started), "seconds": seconds}
         tables = tuple(results[host.name] for host in hosts)

@@ -23,7 +23,7 @@ ON_DEMAND = frozenset({
     "flow_filter", "flow_proxy", "flow_request", "flow_route", "flow_routing", "flow_seen", "host_addresses", "http",
     "kernel_modules", "logins", "net_config_full", "programs", "sysctl_boot", "sysctl_keys", "unit_details",
     "checks", "scripts", "ipvs_servers", "container_states", "recent_logs", "unit_states", "unread_sockets",
-    "config_edits", "flow_units", "flow_conntrack", "container_details",
+    "config_edits", "flow_units", "flow_conntrack", "container_details", "flow_idle", "flow_holders", "unit_failures",
 })  # fmt: skip
 """Probes that the default playbooks do not use. `netdiag run` starts all others before it loads the playbooks."""
 

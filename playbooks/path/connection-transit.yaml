@@ -1,5 +1,69 @@
 # Connection layer: failures between the hosts.
 findings:
+  - id: path-idle-timeout
+    title: IPVS or conntrack is forgetting idle connections
+    keywords: [idle timeout, keepalive, connection pool, nf_conntrack_tcp_timeout_established]
+    traits:
+      layer: firewall
+      rank: root
+      consistent_with: [connected, answered]
+      explains: [path-old-connections-hang]
+    each: flow_route.defects
+    as: d
+    let:
+      f: d.forgotten
+    when: d.kind == "idle-timeout"
+    severity: critical
+    scope: {to: flow_route.to, port: flow_route.port}
+    summary:
+      - when: f.idle < f.timeout
+        text: >-
+          has no {f.table} entry for {plural(f.count, "open connection")} to {flow_route.endpoint}, idle for up to
+          {f.idle} s: {f.setting} is {f.timeout} s now, so it was shorter, or the table was reset
+      - text: >-
+          has forgotten {plural(f.count, "open connection")} to {flow_route.endpoint}, idle for up to {f.idle} s:
+          {f.setting} is {f.timeout} s
+    impact: "idle connections to {flow_route.endpoint} are breaking"
+    resolved: "idle connections to {flow_route.endpoint} are kept"
+    cause:
+      - when: f.idle < f.timeout
+        text: >-
+          Idle connections lost their entry within {f.idle} s, so {f.setting} ({f.timeout} s) was shorter, or the table
+          was reset.
+      - when: f.keepalive_time >= f.timeout
+        text: >-
+          Idle connections lose their entry after {f.timeout} s ({f.setting}), but send their first keepalive only after
+          {f.keepalive_time} s.
+      - text: Idle connections lose their entry after {f.timeout} s ({f.setting}).
+    explanation: >-
+      Neither end is notified when an entry expires. The next request on such a connection hangs or is reset, while new
+      connections work. The timeout has to be longer than the clients' keepalive time.
+    evidence:
+      forgotten: {value: f.count, label: Without an entry, unit: connections}
+      idle_seconds: {value: f.idle, label: Idle for up to, unit: seconds}
+      timeout: {value: f.timeout, label: Timeout, unit: seconds}
+      keepalive_time: {value: "f.keepalive_time > 0 ? dyn(f.keepalive_time) : null", label: Keepalive after, unit: seconds}
+    fixes:
+      - when: f.needed_timeout > 0 && f.table == "IPVS"
+        steps:
+          - ipvs.timeouts: {netns: host, tcp: "{f.needed_timeout}"}
+            notes: Forgotten connections stay broken. Without TCP keepalive, a longer pause still breaks a connection.
+      - when: f.needed_timeout > 0 && f.table == "conntrack"
+        steps:
+          - sysctl.set:
+              netns: host
+              key: net.netfilter.nf_conntrack_tcp_timeout_established
+              value: "{string(f.needed_timeout)}"
+            notes: Forgotten connections stay broken. Without TCP keepalive, a longer pause still breaks a connection.
+    manual_steps:
+      - text: Turn on TCP keepalive in the client or its pool, with an idle time below {f.timeout} s
+      - text: Restart the client or its pool, so that it replaces the forgotten connections
+    explains: [path-old-connections-hang]
+    notes:
+      - A timeout below the keepalive time is the kernel's default for IPVS, and is not reported until a connection is lost.
+      - The client must be in the inventory, because only its sockets show that a connection is still open.
+    sources: [ipvsadm(8), tcp(7), "https://docs.kernel.org/networking/nf_conntrack-sysctl.html"]
+
   - id: path-old-connections-hang
     title: Existing connections hang, but new ones work
     keywords: [idle timeout, keepalive, connection pool]

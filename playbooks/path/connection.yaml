@@ -35,6 +35,10 @@ findings:
     severity: critical
     scope: {to: flow_route.to, port: flow_route.port}
     summary:
+      - when: d.failure.reason != ""
+        text: >-
+          is not listening on {flow_route.protocol} port {flow_route.port}: {d.target} has failed ({d.actual}). It
+          {d.failure.reason}
       - when: d.detail == "default"
         text: >-
           is not listening on {flow_route.protocol} port {flow_route.port}: {d.target}, whose default port this is, has
@@ -44,7 +48,10 @@ findings:
           port, has failed ({d.actual})
     impact: "connections to port {flow_route.port} are being refused"
     resolved: "port {flow_route.port} is accepting connections again"
-    cause: "{d.target} has failed, and nothing is listening on port {flow_route.port}."
+    cause:
+      - when: d.failure.reason != ""
+        text: "{d.target} has failed. It {d.failure.reason}."
+      - text: "{d.target} has failed, and nothing is listening on port {flow_route.port}."
     explanation: >-
       No process has the port, and this is the only failed service that is meant to. Starting it restores the port
       unless the reason for the failure remains.
@@ -52,12 +59,15 @@ findings:
       unit: {value: d.target, label: Service}
       result: {value: d.actual, label: Result}
     fixes:
-      - steps:
+      - when: "!d.failure.persists"
+        steps:
           - service.restart: {unit: "{d.target}"}
     manual_steps:
-      - text: Find out why it failed
-        command: tail {d.target}
+      - text: Look for errors in its log
+        command: show logs
         run: journalctl -u {d.target} -n 50
+      - when: d.failure.persists
+        text: Fix that error, and then request a restart of {d.target}
     explains: [path-not-listening]
     notes:
       - A service that was stopped or is masked has not failed, even if it exited with status 143 on SIGTERM.

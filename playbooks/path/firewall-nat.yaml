@@ -353,3 +353,29 @@ findings:
         run: "tcpdump -ni any -c 20 host {t.server}"
     notes: ["If connections to all backends hang, check whether their replies are being lost."]
     sources: [https://conntrack-tools.netfilter.org/manual.html]
+
+  - id: path-no-service-rules
+    title: The node has no Service rules
+    keywords: [kube-proxy, ClusterIP, KUBE-SERVICES, k8s]
+    traits: {layer: firewall, rank: root, consistent_with: [refused]}
+    each: flow_route.defects
+    as: d
+    when: d.kind == "no-service-rules"
+    severity: critical
+    scope: {to: flow_route.to}
+    summary: >-
+      has no Service rules and no kube-proxy, so it does not translate the ClusterIP {flow_route.to}, as
+      {d.witnesses[0]} does
+    impact: pods on this node cannot reach Services
+    resolved: pods on this node can reach Services again
+    cause: "kube-proxy is not running on this node, which has no Service rules, unlike {d.witnesses[0]}."
+    explanation: >-
+      A ClusterIP exists only in the rules that kube-proxy writes on each node. They do not survive a reboot, and without
+      them, the packets follow the default route.
+    evidence:
+      compared_with: {value: d.witnesses, label: Compared with}
+    manual_steps:
+      - text: Find out why kube-proxy has not started on this node
+        run: kubectl get pods -A -o wide | grep kube-proxy
+    notes: ["A node on which Cilium or Calico replaces kube-proxy is not reported."]
+    sources: ["https://kubernetes.io/docs/reference/networking/virtual-ips/"]

@@ -122,6 +122,9 @@ findings:
         text: Remove vrrp_strict and no_accept from keepalived.conf, then restart keepalived
         command: show config keepalived vrrp_strict,no_accept
         run: grep -rnE 'vrrp_strict|no_accept' /etc/keepalived
+      - when: d.owner == "Docker" && d.table == "raw"
+        text: Docker blocks direct access to its containers. Connect to the host's published port instead
+        run: docker ps
       - when: flow_route.tunnel != "" && flow_route.port == 0
         text: Allow IP protocol {flow_route.protocol} between the two ends of the tunnel, in both directions
       - when: syntax == "ufw" && d.direction != "through"

@@ -24,6 +24,8 @@ findings:
     impact: "traffic through {d.interface} is being lost"
     resolved: "{d.interface} is up again"
     cause:
+      - when: down && d.expected != ""
+        text: "{d.interface} is down, and the route to {d.expected} is gone too."
       - when: down
         text: "{d.interface} is down."
       - text: "{d.interface} has no carrier."
@@ -37,15 +39,22 @@ findings:
       - text: The cable is unplugged, or the port at the other end is down.
     evidence:
       address: {value: d.actual, label: Its address}
+      link_state: {value: 'down ? "down" : "no carrier"', label: State}
+      missing_route: {value: d.expected, label: No route to}
     fixes:
-      - when: down
+      # The engine adds the routes that a stored snapshot shows. Without them, the link alone would not help.
+      - when: down && d.expected == ""
         steps:
           - link.set: {netns: host, dev: "{d.interface}", attribute: state, value: up}
-            notes: Someone may have set it down on purpose. Routes via a gateway on it have to be restored separately.
+            notes: Someone may have set it down on purpose.
     manual_steps:
       - when: down
-        text: Bring the interface up, and then restore the routes that used it
+        text: Bring the interface up
         run: "ip link set dev {d.interface} up"
+      - when: down && d.expected != ""
+        text: >-
+          Restore the route to {d.expected}. netdiag knows its gateway only if a diagnosis or sweep stored the routes
+          before the interface went down
       - when: "!down"
         text: Check the cable and the port at the other end
     notes: ["An interface that is down is not reported unless the connection needs its address or its subnet."]

@@ -172,3 +172,34 @@ findings:
     notes:
       - "Proxy ARP is not a conflict. A router answers for the address, but the connection still reaches the server."
     sources: [RFC 5227, ip-neighbour(8)]
+
+  - id: path-wrong-interface
+    title: Another interface is answering ARP for the address
+    keywords: [ARP flux, arp_ignore, multihoming, firewall zone]
+    traits: {layer: neighbor, rank: root, consistent_with: [refused]}
+    each: flow_route.defects
+    as: d
+    when: d.kind == "wrong-interface"
+    severity: critical
+    scope: {to: flow_route.to, interface: d.actual}
+    summary: >-
+      answers ARP for {flow_route.to} on {d.actual}, so connections arrive there instead of on {d.expected}, and its
+      firewall denies them: {d.detail}
+    impact: "connections to {flow_route.endpoint} are failing"
+    resolved: "connections to {flow_route.to} arrive on {d.expected} again"
+    cause: "{d.actual} is answering ARP for an address of {d.expected}, and the firewall denies the port on {d.actual}."
+    explanation: >-
+      Both interfaces are on the same link. By default, Linux answers ARP for any of its addresses on each of them, and
+      the sender uses the first reply. The firewall would accept the connection on {d.expected}.
+    evidence:
+      arrives_on: {value: d.actual, label: Arrives on}
+      belongs_to: {value: d.expected, label: Address belongs to}
+      rule: {value: d.detail, label: Rule}
+    manual_steps:
+      - text: Make each interface answer only for its own addresses
+        run: sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2
+      - text: Update the neighbors' ARP caches, or wait until their entries expire
+        run: arping -U -c 2 -I {d.expected} {flow_route.to}
+    explains: [path-filtered]
+    notes: ["Two interfaces on one link are not reported while the firewall accepts the connection on both."]
+    sources: ["arp_ignore in https://docs.kernel.org/networking/ip-sysctl.html"]

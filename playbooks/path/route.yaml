@@ -95,6 +95,10 @@ findings:
       # Another table may have a route, which the rules do not select for this packet.
       - when: lookup_failed && flow_route.forth.policy != "" && flow_route.forth.blackhole == ""
         text: "finds no route to {flow_route.to}{flow_route.forth.policy}: {flow_route.forth.reason}"
+      - when: size(missing) > 0 && d.table != ""
+        text: >-
+          looks up {target} in table {d.table} (rule {d.rule}), whose default route sends the packets to {d.actual} on
+          {d.interface}{d.detail}
       - when: size(missing) > 0 && d.interface == ""
         text: has no route to {target}, and no default route{d.detail}
       - when: size(missing) > 0
@@ -106,7 +110,10 @@ findings:
       - text: "has no route to {target}: {flow_route.forth.reason}"
     impact: "{target} is unreachable from here"
     resolved: "{target} is reachable again"
-    cause: There is no route to the destination.
+    cause:
+      - when: size(missing) > 0 && d.table != ""
+        text: Rule {d.rule} selects table {d.table}, which has only a default route for {target}.
+      - text: There is no route to the destination.
     explanation: >-
       No route in the tables that the rules select matches the destination, except at most a default route that does not
       lead there. The route may never
@@ -118,6 +125,8 @@ findings:
       - text: Compare the routes with the network configuration
         command: show routes
         run: ip route get {target}
+      - when: size(missing) > 0 && d.table != ""
+        text: Add the route for {target} to table {d.table}, or exempt that network with an earlier rule
       - when: size(missing) > 0 && d.expected != ""
         text: If {d.expected} is meant to supply this route, start it
     notes: ["If a route exists but traffic is still lost, the gateway may be down."]

@@ -18,6 +18,8 @@ findings:
     cause:
       - when: s.running
         text: "{s.unit} {s.state}."
+      - when: s.failure.reason != ""
+        text: "{s.unit} {s.state}. It {s.failure.reason}."
       - text: "{s.unit} {s.state}, although it is enabled."
     explanation: >-
       Earlier sweeps saw this service listening. It is enabled to start at boot, but it has no listener now, and no other
@@ -28,7 +30,7 @@ findings:
     inspect:
       - run: ss -ltnp sport = :{s.ports[0]}
     fixes:
-      - when: s.confirmed && !s.running
+      - when: s.confirmed && !s.running && !s.failure.persists
         steps:
           - service.restart: {unit: "{s.unit}"}
             notes: If someone stopped it on purpose, deny this change.

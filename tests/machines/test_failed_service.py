@@ -84,3 +84,24 @@ def test_sweeps_report_only_the_services_that_should_be_running(machine: Machine
     assert results["killed.service"]["effect"] != "resolved", "it runs, but has not opened its port"
     assert list_down() == {"killed": "critical"}
     assert not netdiag.diagnose(machine)["proposals"], "another restart would not help"
+
+
+@pytest.mark.parametrize(
+    ("directive", "reason", "cure"),
+    [
+        ("listen 10.99.0.1:8125", "still does not have that address", "ip address add 10.99.0.1/32 dev lo"),
+        ("listen shop-1:8125", "host not found", "echo 127.0.0.1 shop-1 >>/etc/hosts"),
+        ("listen 22", "that port is still in use", ""),
+        ("lisen 8125", '"unknown directive" while starting', "sleep 3; rm /etc/nginx/conf.d/shop.conf"),
+    ],
+)
+def test_a_restart_is_proposed_only_once_the_logged_reason_is_gone(machine, netdiag, directive, reason, cure):
+    machine.write("/etc/nginx/conf.d/shop.conf", f"server {{ {directive}; }}\n")
+    machine.sh("systemctl stop nginx; ! systemctl start nginx")
+    report = netdiag.json("path", "web", f"{machine.address}:80")
+    assert reason in report["summary"]
+    assert report["proposals"] == []
+    if cure:
+        machine.sh(cure)
+        (proposal,) = netdiag.json("path", "web", f"{machine.address}:80")["proposals"]
+        assert netdiag.approve(proposal["change"])["effect"] == "resolved"

@@ -438,3 +438,26 @@
 - {program: '/^logfile */', input: "|logfile /<N>", output: kept /<N>}
 - {program: '(save|appendonly)( |$)', input: "|save 60 <N>", output: kept save 60 <N>}
 - {program: 'server-template|', input: "|  timeout server <N>\n|  stats auth a:b", output: "kept 1:timeout server <N>"}
+
+# Threads, idle connections, their holders, and failed units
+- program: 'print "threads", pid'
+  input: "/proc/7/task/<N>/stat:<N> (a) T (b) D 1\n/proc/7/task/<N>/wchan:nfs_wait\n/proc/7/task/<N+1>/stat:8 (a) T 1\nsampled"
+  output: threads 7 2 2 1 1 nfs_wait
+- program: function read_timer
+  vars: {most: 9}
+  input: "State Recv-Q Send-Q\nESTAB 0 0 a:1 b:2 timer:(keepalive,9min,0)\n cwnd:10 lastrcv:<N> lastack:<N>"
+  output: socket a:1 keepalive <N>
+  rounded: true
+- program: wanted_entry
+  vars: {most: 9, to: 10.0.0.1, port: 80}
+  input: TCP 0A000002 8000 0A000001 0050 0A000003 0050 ESTABLISHED <N>
+  output: "ipvs 0A000002 8000\ncomplete ipvs"
+- program: complete conntrack
+  vars: {most: 9, port: 80}
+  input: ipv4 2 tcp 6 <N> ESTABLISHED src=a dst=b sport=1 dport=80 src=b dst=a sport=80 dport=1
+  output: "conntrack a 1\ncomplete conntrack"
+- {program: most_held, input: "State Recv-Q Send-Q\nESTAB 0 0 a:1 b:2 owner:7 holders:7 ino:<N> sk:1", output: 1 7 2}
+- program: function read_endpoint
+  env: {reasons: name no such host}
+  input: "<N>:M 04:25:36 main.go:12: listen mq-1:6379: No such host"
+  output: name mq-1 - 6379 no such host

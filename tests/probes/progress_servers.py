@@ -120,6 +120,14 @@ def proxy_with_stalled_backend():
     repeat(0, lambda: backend.sendall(source.recv(1000) * 100))
 
 
+def write_to_itself():
+    """Its only thread blocks in a write to a connection that it should be reading."""
+    server = socket.create_server(("127.0.0.1", 0))
+    writer = socket.create_connection(server.getsockname())
+    kept.append(server.accept())
+    writer.sendall(b"x" * 50_000_000)
+
+
 def fill_table(open_one):
     resource.setrlimit(resource.RLIMIT_NOFILE, (FILE_LIMIT, FILE_LIMIT))
     with suppress(OSError):
@@ -236,6 +244,7 @@ CASES = {
     "dgram-read-slow": lambda: reader(UNIX, socket.SOCK_DGRAM, 1),
     "loop-blocked": one_loop_blocked,
     "slow-pool": slow_pool,
+    "own-peer": write_to_itself,
     "proxy": proxy_with_stalled_backend,
     "inetd": passed_on,
     "leak-pipes": lambda: fill_table(os.pipe),

@@ -27,6 +27,7 @@ STALLED = {
     "tcp-accept": "is not yet accepting connections on 127.0.0.1:",
     "unix-accept": "is not yet accepting connections on @server-",
     "tcp-read": "is not reading 1 connection on 127.0.0.1:",
+    "own-peer": "is not reading 1 connection on 127.0.0.1:",
     "udp-read": "is not reading UDP 127.0.0.1:",
     "unix-read": "is not reading 1 connection on @server-",
     "dgram-read": "is not reading the unix socket @server-",

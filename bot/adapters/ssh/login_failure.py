@@ -66,7 +66,8 @@ def explain_login_error(error: BaseException, host: Host, trust: TrustedKeys, ke
             cause = FailureCause.PROTOCOL
             reason = f"{host_label} sent an invalid SSH response: {detail or type(error).__name__}"
             advice = f"check that an up-to-date SSH server is listening there: ssh -v -p {host.port} {host.address}"
-    return HostFailure(cause=cause, reason=reason, remedy=advice)
+    is_unanswered = isinstance(error, TimeoutError) and not isinstance(error, SlowLoginError)
+    return HostFailure(cause=cause, reason=reason, remedy=advice, is_unanswered=is_unanswered)
 
 
 def _explain_changed_key(error: BaseException, host: Host, trust: TrustedKeys, key_text: str) -> HostFailure:

@@ -213,6 +213,7 @@ def approve(
     """Review and approve a change, then wait for its result.
 
     You approve as your operating-system user. A running bot applies the change; if there is none, this command does.
+    Run it again to resume a change that is approved, but could not start.
 
     Exit status: 0 done or more approvals needed, 1 refused, not done or the service is down, 3 unknown.
 
@@ -228,19 +229,22 @@ def approve(
     related_records: dict[str, ChangeRecord] = {}
 
     async def work(app: "App", user: AccountStatus) -> tuple[ChangeRecord, str]:
+        record = await app.change_service.get_record(change)
         if output is Format.TEXT and not should_prompt:
-            _show_plan(await app.change_service.get_record(change))
-        decision = await app.operations.approve(change, user, reason)
-        if isinstance(decision, Declined):
-            return decision.record, decision.reason
-        if decision.record.state is ChangeState.PENDING:
-            return decision.record, ""
-        with terminal.stderr().status(f"applying {decision.record.change.id} on {decision.record.change.host}"):
+            _show_plan(record)
+        if record.state is not ChangeState.APPROVED:  # the votes of an approved one are checked again when it starts
+            decision = await app.operations.approve(change, user, reason)
+            if isinstance(decision, Declined):
+                return decision.record, decision.reason
+            record = decision.record
+        if record.state is ChangeState.PENDING:
+            return record, ""
+        with terminal.stderr().status(f"applying {record.change.id} on {record.change.host}"):
             try:
-                settled_record = await _wait_with_progress(app, decision.record.change.id)
+                settled_record = await _wait_with_progress(app, record.change.id)
                 related_records.update(await read_related(app.store, [settled_record]))
             except StoreUnavailable as error:
-                return decision.record, f"the approval is stored, but this process cannot apply it: {error}"
+                return record, f"the approval is stored, but this process cannot apply it: {error}"
             return settled_record, ""
 
     record, refusal = run_reconciled(work, **paths)
@@ -267,6 +271,8 @@ async def _print_progress(app: "App", change_id: str, is_settled: asyncio.Event)
         with suppress(StoreUnavailable):  # waiting for the change reports an outage
             record = await app.change_service.get_record(change_id)
             progress = describe_wait(record, await read_related(app.store, [record]))
+            if record.state is ChangeState.APPROVED:
+                progress = record.reason
             if progress not in printed:
                 printed.add(progress)
                 terminal.stderr().print(Text(humanize_timestamps(sanitize_text(progress, 600), terminal.today())))
@@ -285,7 +291,8 @@ def _confirm_approval(change: str, **paths: Any) -> str:
         return record, approve_change(record, user, conditions), conditions.halt_reason
 
     record, decision, halt_reason = run_reconciled(preview, **paths)
-    if isinstance(decision, Declined) or decision.record.state is ChangeState.EXPIRED:
+    is_resumed = record.state is ChangeState.APPROVED
+    if not is_resumed and (isinstance(decision, Declined) or decision.record.state is ChangeState.EXPIRED):
         return record.change.id
     _show_plan(record)
     approvals_needed = decision.record.people - len(decision.record.votes)
@@ -298,8 +305,9 @@ def _confirm_approval(change: str, **paths: Any) -> str:
             "It will be on hold, because all changes are stopped: "
             f"{humanize_timestamps(halt_reason, terminal.today())}."
         )
-    if not terminal.confirm(f"{overall_risk(record.change).capitalize()} risk. {timing_note} Approve?"):
-        terminal.print_error("not approved, nothing was changed")
+    question, refusal = ("Resume?", "not resumed") if is_resumed else ("Approve?", "not approved")
+    if not terminal.confirm(f"{overall_risk(record.change).capitalize()} risk. {timing_note} {question}"):
+        terminal.print_error(f"{refusal}, nothing was changed")
         raise typer.Exit(EXIT_NOT_DONE)
     return record.change.id
 

@@ -62,10 +62,8 @@ def report_result(
             out.print(indent_lines(Text(f"to make it permanent: netdiag changes persist {record.change.id}")))
         if record.change.reverts:
             out.print(Group(*view.rollback_scope_lines(record)))
-        if record.state is ChangeState.PENDING and not refusal:
-            out.print(indent_lines(Text(sanitize_text(f"{record.change.host}: {label_steps(record.change)}", 600))))
-            approval_note = f"needs {record.approval}, {len(record.votes)} so far"
-            out.print(Text(f"  {approval_note}: netdiag approve {record.change.id}"))
+        if not refusal:
+            _print_waiting_step(record)
         if is_in_progress(record):
             pending_note = (
                 f"the remaining steps have not finished: netdiag changes show {record.change.later[0].change}"
@@ -119,3 +117,13 @@ def build_change_document(status: ChangeStatus) -> dict[str, object]:
         "later": [{"change": step.change, "action": step.action, "with": dict(step.with_)} for step in change.later],
         **status.document(),
     }
+
+
+def _print_waiting_step(record: ChangeRecord) -> None:
+    out = terminal.stdout()
+    if record.state is ChangeState.PENDING:
+        out.print(indent_lines(Text(sanitize_text(f"{record.change.host}: {label_steps(record.change)}", 600))))
+        approval_note = f"needs {record.approval}, {len(record.votes)} so far"
+        out.print(Text(f"  {approval_note}: netdiag approve {record.change.id}"))
+    if record.state is ChangeState.APPROVED:
+        out.print(indent_lines(Text(f"to resume it: netdiag approve {record.change.id}")))

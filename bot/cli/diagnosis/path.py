@@ -115,6 +115,7 @@ def render_path(report: PathReport, *, verbose: bool = False) -> Group:
     parts.append(_render_hops(report))
     parts += [Text(f"  checked  {line}") for line in report.observations]
     parts += [Text.assemble(("  ? ", UNKNOWN_STYLE), line) for line in report.unknown]
+    parts += [terminal.indent_lines(Text(note, style="dim")) for note in report.notes]
     if report.proposals:
         fix_lines = (line for proposal in report.proposals for line in proposal_lines(proposal, verbose=verbose))
         parts += [Text(""), Constrain(Group(*fix_lines), WIDTH)]

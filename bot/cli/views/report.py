@@ -192,7 +192,7 @@ def _host_section(
         yield indent_lines(Text.assemble((f"{host.failure.cause}: ", "magenta"), reason))
         yield indent_lines(Text(f"→ {sanitize_text(host.failure.remedy, 600)}", style="dim"))
         return
-    serious_findings = [finding for finding in roots if finding.severity is not Severity.INFO]
+    serious_findings = [finding for finding in roots if order.needs_attention(host, finding)]
     groups = order.group_same_findings(serious_findings)
     # with several hosts the summary lists all causes
     show_overview = not detailed or (len(groups) > 1 and len(report.hosts) == 1)
@@ -214,7 +214,7 @@ def _host_section(
     if remote_symptoms := order.list_remote_symptoms(host):
         names = format_first_names(list(dict.fromkeys(symptom.id for symptom in remote_symptoms)), MAX_NAMES)
         yield indent_lines(Text(f"{sanitize_text(order.describe_remote_cause(remote_symptoms))}: {names}", style="dim"))
-    info_findings = [finding for finding in roots if finding.severity is Severity.INFO]
+    info_findings = [finding for finding in roots if finding not in serious_findings]
     for group in order.group_same_findings(info_findings):
         yield indent_lines(_finding_line(group))
         if detailed and group[0].short and (verbose or not groups):
@@ -244,7 +244,7 @@ def _host_header(host: HostReport, roots: Sequence[Finding]) -> Text:
     heading = Text.assemble((sanitize_text(host.host), "bold"), "  ", format_status(host.status))
     symptom_count = sum(len(order.symptoms_of(host, root)) for root in roots)
     fix_count = sum(not proposal.refused for proposal in host.proposals)
-    cause_count = len(order.group_same_findings([root for root in roots if root.severity is not Severity.INFO]))
+    cause_count = len(order.group_same_findings([root for root in roots if order.needs_attention(host, root)]))
     parts = [format_count(cause_count, "cause")] if cause_count > 1 else []
     if symptom_count:
         parts.append(f"{format_count(symptom_count, 'symptom')} explained")

@@ -13,6 +13,8 @@ from bot.core.report.report import (
 # Causes are looked up by the network namespace in their scope. A symptom without one may have its cause anywhere.
 _NAMESPACE_KEY = "netns"
 _ANY_NAMESPACE = "*"
+_EXHAUSTED_SHARE = 0.98
+"""A few descriptors come and go with each request that fails."""
 
 
 def link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]) -> Sequence[Finding]:
@@ -102,11 +104,19 @@ def _applies_to(cause: Finding, symptom: Finding) -> bool:
         return False
     if "stalled" in cause.evidence and not _shares_stalled_port(cause, symptom):
         return False
+    if "fd_limit" in cause.evidence and "send_q" in symptom.evidence and not _is_out_of_descriptors(cause):
+        return False
     explains_only_clients = (
         "client_pods" in cause.evidence and _namespace_of(cause) is None and _namespace_of(symptom) is not None
     )
     shared_scope_keys = (cause.scope.keys() & symptom.scope.keys()) - VOLATILE_KEYS
     return scopes_agree(cause.scope, symptom.scope) and (not explains_only_clients or bool(shared_scope_keys))
+
+
+def _is_out_of_descriptors(cause: Finding) -> bool:
+    """A process that is only low on descriptors can still accept, so its queue is full for another reason."""
+    usage = cause.evidence.get("filled")
+    return not isinstance(usage, float) or usage >= _EXHAUSTED_SHARE
 
 
 def _shares_stalled_port(stall: Finding, symptom: Finding) -> bool:

@@ -26,6 +26,8 @@ _PATTERN_BY_OWNER = {
     "kube-proxy": r" KUBE-|kube-proxy",
     "fail2ban": r" f2b-",
 }
+_DOCKER_RAW_RULE = re.compile(r"-A PREROUTING -d \S+ ! -i (docker0|br-\w+) (.* )?-j DROP")
+"""Since version 28, Docker blocks direct access to each container, with a rule that has no chain of its own."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,6 +172,8 @@ def parse_rate(text: str, *, above: bool) -> Limit:
 
 def find_owner(table: str, chain: str, text: str) -> str:
     """Return the program that wrote a rule, or an empty string."""
+    if table == "raw" and _DOCKER_RAW_RULE.fullmatch(text):
+        return "Docker"
     names = " ".join(["", table, chain, *re.findall(r"(?:--match-set|-j) (\S+)", text)])
     return next((owner for owner, pattern in _PATTERN_BY_OWNER.items() if re.search(pattern, names)), "")
 

@@ -20,6 +20,7 @@ class DefectKind(StrEnum):
     ENGINE_RULES = "engine-rules"
     GATEWAY = "gateway"
     ICC_OFF = "icc-off"
+    IDLE_TIMEOUT = "idle-timeout"
     INTERNAL_NETWORK = "internal-network"
     LINK_DOWN = "link-down"
     NAMESERVER = "nameserver"
@@ -29,6 +30,7 @@ class DefectKind(StrEnum):
     NO_DNS = "no-dns"
     NO_RECORD = "no-record"
     NO_ROUTE = "no-route"
+    NO_SERVICE_RULES = "no-service-rules"
     ONLY_REPLIES = "only-replies"
     ONLY_REQUESTS = "only-requests"
     OVERLAY = "overlay"
@@ -50,6 +52,7 @@ class DefectKind(StrEnum):
     UNRESOLVED = "unresolved"
     VRRP_CLOSED = "vrrp-closed"
     VRRP_CUT_OFF = "vrrp-cut-off"
+    WRONG_INTERFACE = "wrong-interface"
 
 
 class BottleneckKind(StrEnum):

@@ -33,7 +33,7 @@ PARAMETERS = {
     "request_count": _COUNT_PATTERN,
     "request_mss": NUMBER,
     "request_pattern": "([0-9a-f][0-9a-f])*",
-    "request_seconds": "[1-9]|10",
+    **dict.fromkeys(("request_seconds", "timeout_factor"), "[1-9]|10"),
     "counted_links": f"(({NAME})( |$))+",
     "expected_paths": f"([^ ]+ {_HOST_PATTERN} ({NUMBER}) (tcp|udp)( |$))+",
     "capture_pids": f"(({NUMBER})( |$))+",

@@ -6,6 +6,7 @@ from types import MappingProxyType
 from typing import Annotated, Any, TypeVar
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, PlainSerializer
+from pydantic.json_schema import SkipJsonSchema
 
 from bot.core.frozen_model import FrozenModel
 from bot.core.hosts.cluster import Cluster
@@ -109,6 +110,8 @@ class HostFailure(FrozenModel):
     cause: FailureCause
     reason: str
     remedy: str
+    is_unanswered: SkipJsonSchema[bool] = Field(default=False, exclude=True)
+    """Whether no SSH server answered the connection, so that another attempt is harmless."""
 
     def describe_without(self, name: str) -> str:
         """The reason without its leading host name, for a message that already names the host."""

@@ -64,6 +64,8 @@ class HopFlow(_Value):
     """Whether the connection ends in this namespace."""
     source: str = ""
     """The client's address. Empty if it is not known."""
+    bridges: tuple[str, ...] = ()
+    """The host's bridges that the connection crosses."""
 
 
 class PathHop(_Value):
@@ -98,6 +100,8 @@ class PathCapture(_Value):
     """Caveats: hosts without a capture, and clock offsets."""
     file: bytes = Field(default=b"", exclude=True, repr=False)
     """All headers, as a pcapng file."""
+    arrivals: Mapping[str, str] = Field(default_factory=dict, exclude=True)
+    """By the name of each hop that received a request, the interface; empty if there were several."""
 
 
 class PathRequest(_Value):
@@ -182,6 +186,8 @@ class PathReport(_Value):
     """What follows from the cause, if a host's diagnosis has found that."""
     is_diagnosed: bool = Field(default=False, exclude=True)
     """Whether the diagnoses of the hosts at which the trace ended are part of the answer."""
+    notes: tuple[str, ...] = Field(default=(), exclude_if=lambda notes: not notes)
+    """If the test succeeded: what it did not cover, and where the source address is translated."""
 
     def document(self) -> Mapping[str, Any]:
         """The JSON document. `steps` has the next steps, whether or not a cause was found."""

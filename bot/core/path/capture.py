@@ -165,6 +165,16 @@ def describe_packets(captures: Sequence[HostCapture], legs: Collection[Leg]) -> 
     ]
 
 
+def find_arrivals(captures: Sequence[HostCapture], legs: Collection[Leg]) -> dict[str, str]:
+    """The value of `PathCapture.arrivals`. A packet is seen on both a bridge or bond and its port."""
+    interfaces: dict[str, set[str]] = defaultdict(set)
+    for observation in _list_observations(captures, legs):
+        is_request = observation.kind.label in (SYN_PACKET, DATAGRAM) and observation.kind.to_server
+        if is_request and not observation.packet.is_outgoing:
+            interfaces[captures[observation.hop_index].name].add(observation.packet.interface)
+    return {hop: names.pop() if len(names) == 1 else "" for hop, names in interfaces.items()}
+
+
 def _list_observations(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Iterator[_PacketObservation]:
     for hop_index, capture in enumerate(captures):
         for packet in capture.packets:

@@ -15,10 +15,12 @@ from bot.core.path.host_faults import Bearing, list_faults
 from bot.core.path.observed import (
     CONNECTIONS_FAILING,
     DNS_PORT,
+    FAILING_QUERIES,
     find_proven_cause,
     find_same_cause,
     is_observation,
     namespace_of_finding,
+    replace_inferred_loss,
 )
 from bot.core.path.question import PathQuestion
 from bot.core.path.ranking import get_traits, layer_order
@@ -84,7 +86,43 @@ def link_causes(
     `addresses` are those of the inventory, by host.
     """
     hosts = _link_real_servers(_link_proofs(hosts, traces, playbooks, addresses), traces)
-    return _link_host_faults(hosts, traces, playbooks)
+    hosts = _link_host_faults(_drop_refuted_losses(hosts), traces, playbooks)
+    return _link_leaking_clients(hosts)
+
+
+def _link_leaking_clients(hosts: Sequence[HostReport]) -> Sequence[HostReport]:
+    """Link a full server to the leak in the client that holds its connections."""
+    roots = [_HostFinding(host.host, finding) for host in hosts for finding in root_causes(host)]
+    leaks = {(root.host, root.finding.scope.get("pid")): root for root in roots if root.finding.id == "descriptor-leak"}
+    root_by_fingerprint = {
+        root.finding.fingerprint: leak
+        for root in roots
+        if (leak := leaks.get((str(root.finding.evidence.get("client_host")), root.finding.evidence.get("client_pid"))))
+    }
+    return _apply_roots(hosts, root_by_fingerprint) if root_by_fingerprint else hosts
+
+
+def _drop_refuted_losses(hosts: Sequence[HostReport]) -> Sequence[HostReport]:
+    """A trace infers that packets are lost before the server, but the server's own diagnosis may have captured them."""
+
+    def identify_flow(finding: Finding) -> tuple[object, ...]:
+        return tuple(finding.scope.get(key) for key in ("source", "to", "port", "protocol"))
+
+    arrivals = {
+        identify_flow(finding): host.host
+        for host in hosts
+        for finding in host.findings
+        if finding.id == CONNECTIONS_FAILING and finding.evidence.get("direction") == "inbound"
+    }
+
+    def revise(finding: Finding) -> Finding:
+        is_inferred = finding.evidence.get("path_finding") == PathFindingId.LOST_IN_TRANSIT
+        server = arrivals.get(identify_flow(finding)) if is_inferred else None
+        return replace_inferred_loss(finding, server) if server else finding
+
+    if not arrivals:
+        return hosts
+    return [host.model_copy(update={"findings": tuple(map(revise, host.findings))}) for host in hosts]
 
 
 def _link_host_faults(
@@ -130,6 +168,7 @@ def _link_proofs(
             *proof.superseded_findings,
             *_list_observations(proof, reports),
             *_list_rejections(proof, reports),
+            *_list_failed_queries(proof, reports),
         ):
             local_root = _find_local_root(symptom, reports[symptom.host])
             root_by_fingerprint.setdefault(local_root.finding.fingerprint, root)
@@ -303,6 +342,18 @@ def _rank(member: _HostFinding, proofs: Sequence[_ProvenTrace]) -> tuple[bool | 
         finding.id,
         finding.fingerprint,
     )
+
+
+def _list_failed_queries(proof: _ProvenTrace, reports: Mapping[str, HostReport]) -> Iterator[_HostFinding]:
+    """The findings about netdiag's own DNS queries from a container, if they take the path that was traced."""
+    question = proof.question
+    flow = question.observed
+    if flow is None or flow.direction != "outbound" or (question.protocol, question.port) != ("udp", DNS_PORT):
+        return
+    for finding in reports[proof.origin.host].findings:
+        is_same_server = finding.scope.get(FAILING_QUERIES.get(finding.id, "")) == question.destination
+        if is_same_server and finding.scope.get("netns") == flow.netns:
+            yield _HostFinding(proof.origin.host, finding)
 
 
 def _list_observations(proof: _ProvenTrace, reports: Mapping[str, HostReport]) -> Iterator[_HostFinding]:

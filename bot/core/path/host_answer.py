@@ -14,7 +14,7 @@ from bot.core.path.answer import (
     format_hop,
     locate_cause,
 )
-from bot.core.path.host_faults import Bearing, HostFault, find_same_fault, list_faults
+from bot.core.path.host_faults import Bearing, HostFault, find_mtu_fault, find_related, find_same_fault, list_faults
 from bot.core.path.observed import find_proven_cause, is_observation
 from bot.core.path.ranking import PLAYBOOK, get_traits
 from bot.core.playbook.playbook import Playbook
@@ -22,8 +22,9 @@ from bot.core.report.report import Finding, Role
 from bot.core.report.traits import Layer, Rank
 
 MAX_HOSTS = 6
+_BLACK_HOLE = "path-mtu-black-hole"
 _SETTLED_CAUSES = frozenset({
-    "path-certificate-invalid", "path-forbidden", "path-latency", "path-mtu-black-hole", "path-not-http",
+    "path-certificate-invalid", "path-forbidden", "path-latency", "path-not-http",
     "path-reset-in-transit", "path-slow-dns", "path-tls-failed",
 })  # fmt: skip
 """Results of the test itself that no fault of a server's process or kernel would explain better."""
@@ -42,6 +43,8 @@ def select_hops(report: PathReport) -> list[PathHop]:
     """The hops whose diagnosis could change the answer, starting at the destination."""
     if report.is_diagnosed:  # it has the cause of a proxy's backend
         return []
+    if _is_black_hole(report):
+        return [hop for hop in reversed(report.hops) if hop.flow and hop.host not in report.failures][:MAX_HOSTS]
     if hop_and_cause := locate_cause(report):
         hop, cause = hop_and_cause
         traits = get_traits(cause)
@@ -61,6 +64,8 @@ def apply_diagnoses(
     report: PathReport, diagnoses: Sequence[HopDiagnosis], playbooks: Mapping[str, Playbook]
 ) -> PathReport:
     """`diagnoses` are those of the hops that `select_hops` chose."""
+    if _is_black_hole(report):
+        return _explain_black_hole(report, diagnoses, playbooks)
     faults = [
         fault
         for diagnosis in diagnoses
@@ -72,10 +77,28 @@ def apply_diagnoses(
         findings = [finding for diagnosis in diagnoses for finding in diagnosis.findings]
         return _refine_cause(report, cause, find_same_fault(hop, cause, findings, playbooks), faults)
     if report.status in (PathStatus.OK, PathStatus.UNKNOWN):
-        return _qualify_success(report, faults)
+        related = [
+            (diagnosis.hop, finding)
+            for diagnosis in diagnoses
+            if (finding := find_related(diagnosis.hop, diagnosis.findings, playbooks, diagnosis.processes))
+        ]
+        return _qualify_success(report, faults, related)
     for fault in faults:
         is_possible = fault.bearing is not Bearing.NAMESPACE or may_be_packet_loss(report)
         if is_possible and not is_observation(fault.root):
+            return _name_cause(report, fault, _read_parts(report).headline, _describe_test(report))
+    return report
+
+
+def _is_black_hole(report: PathReport) -> bool:
+    return report.cause is not None and report.cause.id == _BLACK_HOLE
+
+
+def _explain_black_hole(
+    report: PathReport, diagnoses: Sequence[HopDiagnosis], playbooks: Mapping[str, Playbook]
+) -> PathReport:
+    for diagnosis in diagnoses:
+        if fault := find_mtu_fault(diagnosis.hop, diagnosis.findings, playbooks):
             return _name_cause(report, fault, _read_parts(report).headline, _describe_test(report))
     return report
 
@@ -113,17 +136,19 @@ def _refine_cause(
     return _replace_hop(report, fault.hop, fault.hop.model_copy(update={"details": details}))
 
 
-def _qualify_success(report: PathReport, faults: Sequence[HostFault]) -> PathReport:
+def _qualify_success(
+    report: PathReport, faults: Sequence[HostFault], related: Sequence[tuple[PathHop, Finding]]
+) -> PathReport:
     """No test connection failed, which says nothing about those of other clients."""
-    if not faults:
+    if not faults and not related:
         return report
-    fault = faults[0]
-    if fault.is_failing_clients:
+    if faults and faults[0].is_failing_clients:
         verb = "connects to" if report.attempts.answered else "sends datagrams to"
         headline = f"{report.from_} {verb} {report.to}, but the server is failing its clients"
-        return _name_cause(report.model_copy(update={"status": PathStatus.BROKEN}), fault, headline, "")
+        return _name_cause(report.model_copy(update={"status": PathStatus.BROKEN}), faults[0], headline, "")
     parts = _read_parts(report)
-    note = f"{format_hop(fault.hop)} has a {fault.root.severity} finding: {fault.root.summary}"
+    hop, finding = (faults[0].hop, faults[0].root) if faults else related[0]
+    note = f"{format_hop(hop)} has a {finding.severity} finding: {finding.summary}"
     parts = parts.model_copy(update={"detail": f"{parts.detail}. However, {note}"})
     return report.model_copy(update={"summary": parts.join(), "parts": parts})
 

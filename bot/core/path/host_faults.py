@@ -89,6 +89,33 @@ def list_faults(
     return sorted(faults.values(), key=lambda fault: fault.rank)
 
 
+def find_mtu_fault(hop: PathHop, findings: Sequence[Finding], playbooks: Mapping[str, Playbook]) -> HostFault | None:
+    """The host's tunnel or bridge whose MTU explains a black hole, if the connection passes through it."""
+    if hop.flow is None:
+        return None
+    links = {*hop.flow.bridges, *(hop.flow.interfaces if hop.namespace == "host" else ())}
+    for finding in findings:
+        subjects = (finding.scope.get("interface"), finding.scope.get("bridge"), finding.evidence.get("bridge"))
+        if "pmtu-black-hole" in _find_check(finding, playbooks).explains and not links.isdisjoint(subjects):
+            proven = finding.model_copy(update={"severity": Severity.CRITICAL})
+            return HostFault(hop, proven, (), Bearing.NAMESPACE, is_failing_clients=True)
+    return None
+
+
+def find_related(
+    hop: PathHop, findings: Sequence[Finding], playbooks: Mapping[str, Playbook], processes: Collection[str]
+) -> Finding | None:
+    """The cause of a problem with the hop's listener, server or client, even if it cannot fail a new connection."""
+    flow = hop.flow
+    problems = _list_problems(findings)
+    for finding in problems:
+        if flow and _is_in_namespace(finding, hop) and _has_protocol(finding, flow, playbooks):
+            is_about_client = finding.scope.get("peer") == flow.source
+            if is_about_client or _is_about_listener(finding, flow) or _is_about_process(finding, processes):
+                return _find_root(finding, problems)
+    return None
+
+
 def find_same_fault(
     hop: PathHop, cause: Finding, findings: Sequence[Finding], playbooks: Mapping[str, Playbook]
 ) -> tuple[Finding, HostFault] | None:

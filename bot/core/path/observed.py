@@ -12,7 +12,7 @@ from bot.core.path.question import ObservedFlow, PathQuestion, Protocol
 from bot.core.path.ranking import PLAYBOOK, get_traits, is_certain
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.fingerprint import scopes_agree
-from bot.core.report.report import EvidenceUnit, Finding, Role, Severity
+from bot.core.report.report import EvidenceUnit, Finding, ManualStep, Role, Severity
 from bot.core.report.traits import Intent, Layer, Rank
 
 CONNECTIONS_FAILING = "connections-failing"
@@ -27,6 +27,7 @@ FAILING_LOOKUPS = frozenset({"no-route", "gateway-silent"})
 HANGING_REAL_SERVER = "ipvs-blackhole-real-server"
 TRACED_FINDINGS = frozenset({CONNECTIONS_FAILING, HANGING_REAL_SERVER, *FAILING_QUERIES, *FAILING_LOOKUPS})
 DNS_PORT = 53
+_UNKNOWN_CAUSE = "the cause is unknown. "
 _CLIENT_INDEPENDENT_LAYERS = (Layer.LINK, Layer.ADDRESS, Layer.NEIGHBOR, Layer.CONNECTION)
 """Routes and firewall rules are missing here, because they can treat each source differently."""
 UNITS = {"broken_at": EvidenceUnit(label="Fails at"), "observations": EvidenceUnit(label="Checked")}
@@ -173,7 +174,7 @@ def add_path(finding: Finding, question: PathQuestion, report: PathReport) -> Fi
         )
     hop, cause = hop_and_cause
     on_other_host = hop.host != question.host
-    unknown_cause_prefix = "the cause is unknown. " if get_traits(cause).rank is Rank.FALLBACK else ""
+    unknown_cause_prefix = _UNKNOWN_CAUSE if get_traits(cause).rank is Rank.FALLBACK else ""
     steps = (step if on_other_host else step.model_copy(update={"on": ""}) for step in list_manual_steps(report))
     return finding.model_copy(
         update={
@@ -190,6 +191,25 @@ def add_path(finding: Finding, question: PathQuestion, report: PathReport) -> Fi
             },
             "by_hand": tuple(steps),
             "through": (hop.host,) if on_other_host else (),
+        }
+    )
+
+
+def replace_inferred_loss(finding: Finding, server: str) -> Finding:
+    """Undo what `add_path` has said about packets that seemed to be lost, but were seen on this server."""
+    observation = f"The packets arrive at {server}, which does not answer them"
+    symptom = finding.summary.partition(_UNKNOWN_CAUSE)[0]
+    evidence = {key: value for key, value in finding.evidence.items() if key not in ("broken_at", "path_finding")}
+    return finding.model_copy(
+        update={
+            "summary": f"{symptom}{_UNKNOWN_CAUSE}{observation}",
+            "cause": f"{observation}.",
+            "short": f"{observation}.",
+            "evidence": evidence,
+            "by_hand": (
+                ManualStep(say=f"Check the incoming interface, the firewall and any tc or XDP filter on {server}"),
+            ),
+            "through": (),
         }
     )
 

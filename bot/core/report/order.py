@@ -20,6 +20,7 @@ from bot.core.report.report import (
     Report,
     RootCause,
     RunSummary,
+    Severity,
     Status,
     UnknownReason,
 )
@@ -114,6 +115,12 @@ def group_same_findings(findings: Sequence[Finding]) -> tuple[tuple[Finding, ...
 
 def proposals_for(host: HostReport, finding: Finding) -> tuple[Proposal, ...]:
     return tuple(proposal for proposal in host.proposals if proposal.fingerprint == finding.fingerprint)
+
+
+def needs_attention(host: HostReport, root: Finding) -> bool:
+    """Whether a cause is shown in full. An informational one is, if it has a serious symptom or a proposed fix."""
+    is_serious = any(finding.severity is not Severity.INFO for finding in (root, *symptoms_of(host, root)))
+    return is_serious or any(proposal.refused is None for proposal in proposals_for(host, root))
 
 
 def proposals_fixing_both(host: HostReport, finding: Finding) -> tuple[Proposal, ...]:

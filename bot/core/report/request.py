@@ -53,3 +53,5 @@ class RunProgress:
     """The report so far, if its verdict is final but proposals or leads are slow. `message` then names that work."""
     path_verdict: str = ""
     """The same for a path trace: its summary."""
+    is_retrying: bool = False
+    """Whether `message` names a host whose login is being retried."""

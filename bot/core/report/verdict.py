@@ -145,6 +145,8 @@ class Verdict(FrozenModel):
     earlier: tuple[EarlierEvent, ...] = ()
     incomplete: tuple[IncompleteHost, ...] = Field(default=(), exclude_if=lambda hosts: not hosts)
     unhealthy: tuple[UnhealthyHost, ...] = Field(default=(), exclude_if=lambda hosts: not hosts)
+    minor_failures: tuple[str, ...] = Field(default=(), exclude_if=lambda failures: not failures)
+    """The summaries of the `info` findings in which some clients are failing."""
 
     @property
     def tracked_places(self) -> tuple[FindingRef, ...]:
@@ -173,9 +175,12 @@ def list_causes(hosts: Sequence[HostReport], *, watched: bool = False) -> tuple[
             worst_finding = min(
                 (finding, *order.symptoms_of(host, finding)), key=lambda finding: SEVERITY_RANK[finding.severity]
             )
-            if worst_finding.severity is not Severity.INFO:
+            if order.needs_attention(host, finding):
                 # An info-level cause is presented through its worst symptom.
-                displayed_finding = worst_finding if finding.severity is Severity.INFO else finding
+                displayed_finding = finding
+                if finding.severity is Severity.INFO and worst_finding is not finding:
+                    causes_text = f"{_choose_short_cause(worst_finding)} {finding.short}".strip()
+                    displayed_finding = worst_finding.model_copy(update={"short": causes_text})
                 occurrence = _Occurrence(host, displayed_finding, worst_finding.severity)
                 groups.setdefault(order.identify_cause(finding), []).append(occurrence)
     remote_symptoms = order.index_remote_symptoms(hosts)
@@ -195,6 +200,14 @@ def list_unhealthy_hosts(hosts: Iterable[HostReport]) -> Iterator[UnhealthyHost]
             yield UnhealthyHost(
                 host=host.host, findings=tuple(cause_by_finding), causes=tuple(cause_by_finding.values())
             )
+
+
+def _list_minor_failures(hosts: Sequence[HostReport]) -> Iterator[str]:
+    for host in hosts:
+        for finding in order.root_causes(host):
+            counts = [key for key, unit in finding.units.items() if unit.proves and unit.unit.startswith("connections")]
+            if any(map(finding.evidence.get, counts)) and not (finding.period or order.needs_attention(host, finding)):
+                yield f"{host.host}: {finding.summary}" if len(hosts) > 1 else finding.summary
 
 
 def build_verdict(report: Report) -> Verdict:
@@ -217,6 +230,7 @@ def build_verdict(report: Report) -> Verdict:
             for finding in order.root_causes(host)
         ),
         causes=list_causes(report.hosts, watched=report.watch is not None),
+        minor_failures=tuple(_list_minor_failures(report.hosts)),
         unknown=unknown_groups,
         scope=report.playbooks if report.partial else (),
         still_open=report.still_open,

@@ -24,7 +24,7 @@ from bot.core.visit.probe import (
     Sampling,
     Unknown,
 )
-from bot.core.visit.program import sample_numbers, section_seconds
+from bot.core.visit.program import sample_numbers, section_timeout
 from bot.core.visit.quotes import QUOTED_LINE_KEYWORD, QuotedLine, find_quotes, remove_quotes
 from bot.core.visit.snapshot import ProbeOutcome
 
@@ -171,7 +171,7 @@ def _make_reading(probe: Probe[Any], section: _Section, span: _Span | None) -> R
         status = -1  # the section's shell was killed before it reported a status
     # timeout exits with 124, or 137 after KILL; busybox exits with 143, the status for TERM
     was_stopped = status in (124, 137, 143, -1)
-    timed_out = was_stopped and end_uptime - start_uptime >= float(section_seconds(probe)) - 0.1
+    timed_out = was_stopped and end_uptime - start_uptime >= section_timeout(probe) - 0.1
     stderr = errors.decode(errors="replace").strip("\n")
     return replace(reading, exit_status=status, timed_out=timed_out, stderr=stderr)
 
@@ -279,7 +279,7 @@ def _parse_readings(probe: Probe[Any], readings: Sequence[Reading], joined_facts
 
 def _explain_failure(probe: Probe[Any], reading: Reading) -> str:
     if reading.timed_out:
-        return f"timed out after {section_seconds(probe)} s"
+        return f"timed out after {section_timeout(probe)} s"
     if not reading.complete:
         return f"truncated at {probe.max_bytes} bytes"
     if _SIGNAL_BASE < reading.exit_status < _SIGNAL_BASE + 65:

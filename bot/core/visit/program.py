@@ -203,6 +203,25 @@ def section_seconds(probe: Probe[Any]) -> str:
     return str(max(1, round(probe.timeout)))
 
 
+def extend_timeouts(probes: Sequence[Probe[Any]], factor: int) -> Sequence[Probe[Any]]:
+    """The factor is a parameter of the visit, because a gate host has each probe installed with its usual limit."""
+    return probes if factor == 1 else _add_timeout_factor(tuple(probes), factor)
+
+
+@lru_cache(maxsize=16)
+def _add_timeout_factor(probes: Sequence[Probe[Any]], factor: int) -> Sequence[Probe[Any]]:
+    return tuple(with_parameters(probe, timeout_factor=factor) for probe in probes)
+
+
+def _timeout_factor(probes: Sequence[Probe[Any]]) -> int:
+    return int(list_parameters(probes).get("timeout_factor", 1))
+
+
+def section_timeout(probe: Probe[Any]) -> int:
+    """The seconds that one section gets in this visit."""
+    return int(section_seconds(probe)) * _timeout_factor([probe])
+
+
 def program_limits(probes: Sequence[Probe[Any]], window: float = 3.0) -> tuple[float, int]:
     """The longest time that the program may take (seconds) and the most that it may print (bytes)."""
     return _compute_limits(tuple(probes), window)
@@ -210,7 +229,7 @@ def program_limits(probes: Sequence[Probe[Any]], window: float = 3.0) -> tuple[f
 
 @lru_cache(maxsize=16)
 def _compute_limits(probes: Sequence[Probe[Any]], window: float) -> tuple[float, int]:
-    seconds = sum((float(section_seconds(probe)) + _KILL_SECONDS) * len(sample_numbers(probe)) for probe in probes)
+    seconds = sum((section_timeout(probe) + _KILL_SECONDS) * len(sample_numbers(probe)) for probe in probes)
     total_bytes = sum((probe.max_bytes + _SECTION_OVERHEAD_BYTES) * len(sample_numbers(probe)) for probe in probes)
     if probes:
         max_seconds, max_bytes = _batch_limits(probes, window)
@@ -226,8 +245,9 @@ def idle_timeout(probes: Sequence[Probe[Any]], window: float = 3.0) -> float:
 
 @lru_cache(maxsize=16)
 def _compute_idle_timeout(probes: Sequence[Probe[Any]], window: float) -> float:
-    section_timeouts = [float(section_seconds(probe)) for probe in probes]
-    return window + max([window + _BATCH_SECONDS, *section_timeouts]) + _KILL_SECONDS + _OVERHEAD_SECONDS
+    section_timeouts = [section_timeout(probe) for probe in probes]
+    batch_timeout = window + _BATCH_SECONDS * _timeout_factor(probes)
+    return window + max([batch_timeout, *section_timeouts]) + _KILL_SECONDS + _OVERHEAD_SECONDS
 
 
 def _is_builtin(probe: Probe[Any]) -> bool:
@@ -258,6 +278,6 @@ def guarded_script(probe: Probe[Any]) -> str:
 def _batch_limits(probes: Sequence[Probe[Any]], window: float) -> tuple[int, int]:
     """The batch limits, as in schedule.sh: far more time than usual, and twice the largest output per sample."""
     max_seconds = max(int(section_seconds(probe)) for probe in probes)
-    batch_seconds = math.ceil(window) + min(_BATCH_SECONDS, 2 * max_seconds)
+    batch_seconds = math.ceil(window) + min(_BATCH_SECONDS, 2 * max_seconds) * _timeout_factor(probes)
     batch_bytes = 2 * SAMPLES * max((probe.max_bytes for probe in probes if not probe.runs_alone), default=0)
     return batch_seconds, batch_bytes

@@ -113,7 +113,7 @@ parse_report() {
 # Runs one sample of one probe under its own limits, unless the batch completed it.
 # Arguments: probe, sample, seconds, bytes.
 section() {
-  section_probe=$1 section_sample=$2 section_seconds=$3 section_bytes=$4
+  section_probe=$1 section_sample=$2 section_seconds=$(($3 * ${timeout_factor:-1})) section_bytes=$4
   case $completed in *"${nl}done $section_probe $section_sample$nl"*) return ;; esac
   case $failed in *" $section_probe "*) return ;; esac # the probe is already unknown, and each retry could time out
   [ -n "$restored" ] || restore_carry

@@ -94,7 +94,7 @@ run_visit() {
     alone=yes
   else
     [ $((longest_timeout *= 2)) -le "$BATCH_SECONDS" ] || longest_timeout=$BATCH_SECONDS
-    run_batch $((($1 * 2 + 99) / 100 + longest_timeout)) $((largest_output * 6)) "$steps"
+    run_batch $((($1 * 2 + 99) / 100 + longest_timeout * ${timeout_factor:-1})) $((largest_output * 6)) "$steps"
   fi
   eval "$retries$separate_sections"
   printf '\n%s.\n' "$mark"

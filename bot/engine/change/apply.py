@@ -49,6 +49,8 @@ class Postponed:
     reason: str
     retry_after: float = 0.0
     """Seconds until it can be applied, if known."""
+    is_unanswered: bool = False
+    """Whether the host did not answer the login."""
 
 
 async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord | Postponed:
@@ -88,6 +90,9 @@ async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord |
 async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
     change = record.change
     obstacle = await _check_host_identity(context, host, change)
+    if isinstance(obstacle, HostFailure):
+        postponed = await _release_change(context, record, f"{host.name} is unreachable: {obstacle.reason}")
+        return replace(postponed, is_unanswered=obstacle.is_unanswered)
     if obstacle is None:
         need = await check_need(context, host, record)
         if need.cause is not Cause.PRESENT:
@@ -182,7 +187,9 @@ def _with_current_time(context: ChangeContext, conditions: Conditions) -> Condit
     return replace(conditions, now=context.clock.now())
 
 
-async def _check_host_identity(context: ChangeContext, host: Host, change: Change) -> str | ChangeOutcome | None:
+async def _check_host_identity(
+    context: ChangeContext, host: Host, change: Change
+) -> str | HostFailure | ChangeOutcome | None:
     """None if this is the diagnosed host, a reason if it should be retried later, or the outcome if it is another."""
     nonce = context.clock.token()
     if host.uses_gate:
@@ -194,7 +201,7 @@ async def _check_host_identity(context: ChangeContext, host: Host, change: Chang
         host, hello_program, deadline=deadline, max_bytes=4096, silence=HELLO_TIMEOUT_SECONDS
     )
     if isinstance(output, HostFailure):
-        return f"{host.name} is unreachable: {output.reason}"
+        return output
     if output.status != 0 or f"netdiag-hello {nonce}".encode() not in output.stdout:
         return f"a test command failed on {host.name}"
     if output.host_key != change.host_key:
@@ -215,7 +222,7 @@ async def _check_safety(context: ChangeContext, host: Host, change: Change) -> s
     return ChangeOutcome(ChangeState.STALE, f"{HOST_CHANGED}: {objection.reason}")
 
 
-async def _release_change(context: ChangeContext, record: ChangeRecord, reason: str) -> ChangeRecord | Postponed:
+async def _release_change(context: ChangeContext, record: ChangeRecord, reason: str) -> Postponed:
     message = f"{reason}; nothing was sent; retrying until {record.change.expires}"
     release_decision = await context.store.transact(
         record.change.id,

@@ -94,7 +94,8 @@ class ChangeContext:
     """Seconds that a host waits for confirmation before it rolls a change back."""
     ready_timeout: int = field(default=120, kw_only=True)
     test_connections: bool = field(default=True, kw_only=True)
-    """These two are settings."""
+    login_retry: int = field(default=0, kw_only=True)
+    """These three are settings."""
     owner: str = field(init=False)
     errors: dict[str, str] = field(init=False, default_factory=dict)
     unsaved_outcomes: dict[str, tuple[ChangeRecord, ChangeOutcome]] = field(init=False, default_factory=dict)

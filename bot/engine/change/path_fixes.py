@@ -13,6 +13,7 @@ from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.answer import PathHop, PathReport, PathStatus, describe_path_after_change, locate_cause
+from bot.core.path.finding_ids import PathFindingId
 from bot.core.path.host_faults import find_same_fault
 from bot.core.path.observed import CONNECTIONS_FAILING, find_proven_cause
 from bot.core.path.question import PathQuestion, Protocol, parse_question
@@ -29,6 +30,12 @@ from bot.engine.diagnosis.follow import FollowedFlows
 from bot.engine.ports import value_kinds
 from bot.engine.ports.store import StoreUnavailable
 from bot.probes.netns import NetnsFacts
+
+_OLD_CONNECTION_FINDINGS = (PathFindingId.IDLE_TIMEOUT, PathFindingId.OLD_CONNECTIONS_HANG)
+_TIMEOUT_NOTE = (
+    "new connections work and have the longer timeout; those that were forgotten earlier stay broken until the client "
+    "closes them"
+)
 
 
 async def add_proposals(
@@ -122,6 +129,8 @@ async def verify_by_path(
         return Effect.RESOLVED, note, None
     if path_report.status is PathStatus.UNKNOWN:
         return Effect.UNKNOWN, note, None
+    if cause and cause.id in _OLD_CONNECTION_FINDINGS and not cause.offers and await _is_timeout_fix(context, record):
+        return Effect.NOT_MEASURED, _TIMEOUT_NOTE, None
     if cause is None or cause.fingerprint == record.change.fingerprint:
         return Effect.PERSISTS, note, None
     proposals = await _propose_fixes(context, path_report, actor_of_key(record.asker), record.run)
@@ -130,6 +139,11 @@ async def verify_by_path(
     next_change_id = next((proposal.change for proposal in proposals if proposal.refused is None), None)
     effect = Effect.NEEDS_FOLLOW_UP if next_change_id else Effect.PERSISTS
     return effect, note, next_change_id
+
+
+async def _is_timeout_fix(context: ChangeContext, record: ChangeRecord) -> bool:
+    finding = await context.store.get_value(value_kinds.FINDING, record.change.id) or {}
+    return PathFindingId.IDLE_TIMEOUT in (record.change.finding, finding.get("evidence", {}).get("path_finding"))
 
 
 async def _propose_fixes(

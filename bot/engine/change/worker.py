@@ -163,6 +163,8 @@ async def apply_and_check(context: ChangeContext, change_id: str) -> ChangeRecor
 
 async def wait_until_finished(context: ChangeContext, change_id: str) -> ChangeRecord:
     """Wait for a running bot to apply the change, or apply it here. If it stays APPROVED, `reason` says why."""
+    loop = asyncio.get_running_loop()
+    login_deadline = loop.time() + context.login_retry
     while True:
         record = await context.store.get(change_id)
         if record is None:
@@ -180,6 +182,10 @@ async def wait_until_finished(context: ChangeContext, change_id: str) -> ChangeR
             result = await apply_and_check(context, change_id)
             if isinstance(result, Postponed) and result.retry_after:
                 await asyncio.sleep(min(result.retry_after, MAX_RETRY_SECONDS))
+                login_deadline = loop.time() + context.login_retry
+                continue
+            if isinstance(result, Postponed) and result.is_unanswered and loop.time() < login_deadline:
+                await asyncio.sleep(2 * context.poll_interval)  # long enough for those who poll to see the reason
                 continue
             if isinstance(result, Postponed) and result.record.state is ChangeState.APPROVED:
                 return result.record.model_copy(update={"reason": result.reason})

@@ -1,4 +1,4 @@
-"""Adds to a visit which of the missing programs are switched off. Only a host that lacks one pays for the reading."""
+"""Adds to a visit why the missing programs are down. Only a host that lacks one pays for the reading."""
 
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
@@ -6,6 +6,7 @@ from typing import Any
 
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.engine.diagnosis.unit_failures import read_failures
 from bot.probes.programs import ProgramsFacts
 from bot.probes.unit_details import UnitDetailsFacts, build_units_probe
 from bot.probes.units import UnitsFacts
@@ -29,5 +30,6 @@ async def mark_disabled_programs(snapshot: Snapshot, read: Callable[[Probe[Any]]
         for name, unit in details.units.items()
         if unit.switched_off and (unit.state == "inactive" or unit.is_down_on_purpose())
     }
-    marked_facts = facts.model_copy(update={"switched_off": switched_off})
+    failures = await read_failures(read, {name: unit.result for name, unit in details.units.items()})
+    marked_facts = facts.model_copy(update={"switched_off": switched_off, "failures": failures})
     return replace(snapshot, outcomes={**snapshot.outcomes, "programs": (marked_facts,)})

@@ -25,6 +25,7 @@ from bot.core.trends.forecast import HISTORY_WINDOW
 from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, VisitResult
 from bot.engine.diagnosis.follow import FlowFollower, FollowedFlows
+from bot.engine.diagnosis.holding_clients import name_holding_clients
 from bot.engine.diagnosis.observe import QUICK_WINDOW_SECONDS
 from bot.engine.diagnosis.run import PlannedRun, record_path
 from bot.engine.lazy_path import LazyPathService
@@ -140,6 +141,11 @@ class ExpectedPaths:
 
     async def find_causes(self, host: Host, report: HostReport) -> HostReport:
         """Add the cause to a host's findings about failing connections and expected paths."""
+        if any("top_client" in finding.evidence for finding in report.findings):
+            named = await name_holding_clients(
+                self.service.observer, self.service.inventory.hosts, host, report.findings
+            )
+            report = report.model_copy(update={"findings": named})
         if self.follower:
             report = await self.follower.follow(host, report)
         questions = {question.target: question for question in self.questions.get(host.name, ())}

@@ -19,6 +19,7 @@ from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.compute import MAX_INLINE_BYTES, compute
 from bot.engine.diagnosis.raw_visit import RawVisit, run_visit
 from bot.engine.kubernetes import Kubernetes
+from bot.engine.login_retry import is_retried
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.hosts import ProgramOutput, Shell
 from bot.engine.ports.store import StorePort
@@ -69,6 +70,8 @@ class Observer:
     """Visits that were started early, by host. The next visit to the host uses the result if its probes match."""
     store: StorePort | None = None
     """Has the changes that netdiag made to the hosts."""
+    timeout_factor: int = 1
+    """Multiplies the time limit of every probe."""
 
     async def observe(self, host: Host, playbooks: Sequence[Playbook]) -> VisitResult:
         return await self.visit(host, required_by_playbooks(playbooks))
@@ -167,11 +170,12 @@ class Observer:
         )
 
     async def run_probes(self, host: Host, probe_names: Sequence[str]) -> RawVisit:
-        probes = visit.with_dependencies(probe_names, self.probes)
+        probes = visit.extend_timeouts(visit.with_dependencies(probe_names, self.probes), self.timeout_factor)
         if task := self.early_visits.pop(host.name, None):
             early_visit = await task
-            early_probes, _, _, _ = early_visit
-            if {probe.name for probe in early_probes} == {probe.name for probe in probes}:
+            early_probes, _, _, output = early_visit
+            has_same_probes = {probe.name for probe in early_probes} == {probe.name for probe in probes}
+            if has_same_probes and not is_retried(host, output):
                 return early_visit
         return await run_visit(self.shell, self.clock, host, probes, self.window)
 

@@ -1,13 +1,16 @@
 """Compares a host's listeners with those of earlier visits, and finds the services that have stopped."""
 
 from dataclasses import replace
+from functools import partial
 
 from bot.core.hosts.host import Host
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.traffic_history import VariantReader, run_variant
+from bot.engine.diagnosis.unit_failures import read_failures
 from bot.probes import listen_queues, unit_states
 from bot.probes._listings import queues
+from bot.probes._shared.unit_stop import UnitFailure
 from bot.probes.failing_flows import PROBE
 from bot.probes.failing_flows.facts import FailingFlowsFacts, StoppedService
 from bot.probes.failing_flows.services import (
@@ -69,7 +72,10 @@ async def _read_stopped(
     states = await run_variant(reader, host, unit_states.PROBE)
     if not isinstance(states, unit_states.UnitStatesFacts) or states.started_at_boot is None:
         return None
-    return [service for name in names if (service := judge_service(name, memory, states, seconds))]
+    services = [service for name in names if (service := judge_service(name, memory, states, seconds))]
+    results = {unit.name: unit.result for unit in states.units if unit.name in names}
+    failures = await read_failures(partial(reader.run_probe, host), results)
+    return [service.model_copy(update={"failure": failures.get(service.unit, UnitFailure())}) for service in services]
 
 
 async def _omit_listening(

@@ -8,7 +8,7 @@ from ipaddress import ip_address
 from bot.core.flow.packet_filter import Leg
 from bot.core.hosts.host import HostFailure
 from bot.core.path.answer import PathCapture
-from bot.core.path.capture import HostCapture, align_clocks, describe_packets
+from bot.core.path.capture import HostCapture, align_clocks, describe_packets, find_arrivals
 from bot.core.path.flow import bind_flow
 from bot.core.path.packet import CapturedPacket
 from bot.core.path.pcapng import write_pcapng
@@ -69,6 +69,7 @@ async def capture_path(inspector: HopInspector, path: NetworkPath, question: Pat
         packets=sum(len(capture.packets) for capture in captures),
         lines=tuple(describe_packets(captures, legs)),
         notes=tuple(notes),
+        arrivals=find_arrivals(captures, legs),
         file=write_pcapng(captures, f"{question.source} to {question.target}, headers only"),
     )
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.core.flow.kinds import DefectKind
+from bot.core.hosts.routing import parse_route
 from bot.core.path.answer import HOST_NAMESPACE
 from bot.core.path.finding_ids import PathFindingId
 from bot.core.path.ranking import find_cause, get_traits, is_certain
@@ -24,6 +25,7 @@ from bot.core.trends.change_causes import (
 )
 from bot.core.trends.config_changes import ConfigChange
 from bot.core.trends.flow_changes import DIRECT_RELEVANCE, Flow, find_related_changes, list_current_changes
+from bot.core.trends.lost_routes import chain_steps, list_lost_routes, plan_link_up, plan_routes
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.defects import attach_defects
 from bot.engine.path.hops import Attempts, InspectedHop, read_outcome
@@ -51,6 +53,7 @@ async def compare_with_history(
     """Add the change that explains the failure to its cause. Also returns notes on changes that the cause omits."""
     changes = await _read_changes(inspector, recent, hops)
     now = inspector.clock.now()
+    hops = [_add_link_fix(search, hop, changes) for hop in hops]
     culprit, failure = find_cause([hop.result for hop in hops])
     hop = next((hop for hop in hops if hop.result is culprit), None)
     causing_changes: list[_LocatedChange] = []
@@ -91,8 +94,50 @@ async def compare_with_history(
         defect = Defect(kind=DefectKind.CHANGE, actual=description, detail=_describe_effect(hop, failure, namespace))
         hops = dismiss_symptoms(await attach_defects(inspector, hops, [(namespace, defect)], attempts))
     revert = plan_fix(change, local_changes) if len(causing_changes) == 1 and not disabled_link else None
+    if revert is None and not disabled_link:
+        revert = _plan_lost_routes(search, namespace, change, local_changes)
     other_changes = causing_changes if is_specific else causing_changes[1:]
     return _amend_cause(hops, change, revert, now), _format_notes(other_changes, now)
+
+
+def _add_link_fix(search: OwnerSearch, hop: InspectedHop, changes: _Changes) -> InspectedHop:
+    namespace = hop.namespace
+
+    def add_fix(finding: Finding) -> Finding:
+        if finding.id != PathFindingId.LINK_DOWN or finding.evidence.get("link_state") != "down":
+            return finding
+        fix = plan_link_up(
+            changes.get((namespace.host, namespace.label), ()),
+            finding.scope["interface"],
+            str(finding.evidence["missing_route"]),
+            namespace.netns if namespace.pid else HOST_NAMESPACE,
+            _list_host_addresses(search, namespace),
+        )
+        return finding.model_copy(update={"offers": (fix,)}) if fix else finding
+
+    return replace(hop, hop=hop.result.model_copy(update={"details": tuple(map(add_fix, hop.result.details))}))
+
+
+def _plan_lost_routes(
+    search: OwnerSearch, namespace: NamespaceRef, change: ConfigChange, changes: Sequence[ConfigChange]
+) -> Offer | None:
+    """An interface that went down and came back has lost all of its static routes at once."""
+    fields = parse_route(change.key, change.before or "") if change.kind == "route" else None
+    has_lost_address = any(other.kind == "address" and other.after is None for other in changes)
+    if not fields or "dev" not in fields or has_lost_address:
+        return None
+    routes = list_lost_routes(changes, change, fields["dev"])
+    netns = namespace.netns if namespace.pid else HOST_NAMESPACE
+    steps = plan_routes(routes, netns, _list_host_addresses(search, namespace))
+    return chain_steps(steps) if steps and change in routes else None
+
+
+def _list_host_addresses(search: OwnerSearch, namespace: NamespaceRef) -> list[str]:
+    return [
+        address
+        for address, owners in search.owners.by_address.items()
+        if any(owner.host == namespace.host and not owner.pid for owner in owners)
+    ]
 
 
 async def _read_changes(inspector: HopInspector, recent: RecentChanges, hops: Sequence[InspectedHop]) -> _Changes:

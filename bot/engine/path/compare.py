@@ -93,7 +93,7 @@ async def compare_hops(
         if not is_balanced or hop.step.role in (Role.CLIENT, Role.ROUTER):  # else it may have chosen another
             fields |= {
                 "next_host": format_hop(next_hop.result),
-                "arrives": _has_arrived(next_hop),
+                "arrives": has_arrived(next_hop),
                 "next_listens": _is_accepting(next_hop),
                 "foreign_mac": await _has_foreign_mac(search, hop, next_hop),
                 "other_port": _find_missed_bridge_port(hop, next_hop),
@@ -231,7 +231,7 @@ def _find_missed_bridge_port(hop: InspectedHop, container: InspectedHop) -> str:
     return ""
 
 
-def _has_arrived(hop: InspectedHop) -> bool | None:
+def has_arrived(hop: InspectedHop) -> bool | None:
     """Whether a host has a trace of unanswered connections. None if it would have none in any case."""
     seen_facts = hop.facts("flow_seen", FlowSeenFacts)
     firewall = hop.facts("flow_filter", FlowFilterFacts)

@@ -20,7 +20,7 @@ async def stop_at_dataplane(
         route = node.facts("flow_route", FlowRouteFacts)
         if route is None or not route.bypasses_firewall or not route.addresses:
             continue
-        if not await _may_be_cluster_ip(search, path, node, hops[index + 1 :]):
+        if not await may_be_cluster_ip(search, path, node, hops[index + 1 :]):
             break
         marked_node = replace(node, step=replace(node.step, may_translate=True))
         known_hops = [*hops[:index], inspector.replace_facts(marked_node, "flow_route", route)]
@@ -32,7 +32,7 @@ async def stop_at_dataplane(
     return path, hops
 
 
-async def _may_be_cluster_ip(
+async def may_be_cluster_ip(
     search: OwnerSearch, path: NetworkPath, node: InspectedHop, later_hops: Sequence[InspectedHop]
 ) -> bool:
     """A ClusterIP is on no interface and in no connected subnet, and never leaves the node."""

@@ -27,6 +27,7 @@ from bot.engine.path.dns_answers import compare_answers
 from bot.engine.path.duplicates import find_duplicates, has_unexpected_mac
 from bot.engine.path.failed_units import find_failed_unit
 from bot.engine.path.hops import NOT_REQUESTED, Attempts, InspectedHop, find_certain_cause, list_results, read_outcome
+from bot.engine.path.ingress import correct_ingress, find_wrong_interface
 from bot.engine.path.inspector import FULL_WINDOW_SECONDS, SHORT_WINDOW_SECONDS, HopInspector
 from bot.engine.path.nat import find_closed_backend, find_translations, follow_translations
 from bot.engine.path.network_path import (
@@ -34,6 +35,7 @@ from bot.engine.path.network_path import (
     RouteStep,
 )
 from bot.engine.path.return_path import trace_replies
+from bot.engine.path.service_rules import find_missing_service_rules
 from bot.engine.path.side_paths import inspect_hypervisors, inspect_side_paths
 from bot.engine.path.symptoms import dismiss_symptoms
 from bot.engine.path.vrrp import find_missed_failover
@@ -62,10 +64,7 @@ async def investigate(
     """
     if attempts is NOT_REQUESTED:
         return await _inspect_without_attempts(inspector, search, path)
-    results = list_results(attempts)
-    is_healthy = bool(results) and all(
-        result.outcome in REACHED_OUTCOMES and result.milliseconds < SLOW_MS for result in results
-    )
+    is_healthy = _are_all_prompt(attempts)
     large_packets_lost = isinstance(attempts, FlowAttemptsFacts) and attempts.large == "lost"
     hops = [inspector.build_hop(step, attempts, evaluate=not is_healthy) for step in path.steps]
     is_observed = isinstance(attempts, FlowAttemptsFacts) and bool(attempts.compared.observed)
@@ -93,6 +92,7 @@ async def investigate(
     may_send_burst = budget > BURST_SIZE
     refusal_explained = read_outcome(attempts) == "refused" and find_certain_cause(hops)
     hops = await _compare_configuration(inspector, search, path, hops, attempts)
+    hops = await _check_assumptions(inspector, search, path, hops, attempts, may_connect=may_send_burst)
     if budget and _may_be_wrong_address(hops):
         defects = list(await compare_answers(inspector, search, hops[0], allow_external))
         hops = add_destination_name(inspector, await attach_defects(inspector, hops, defects, attempts))
@@ -123,6 +123,13 @@ async def investigate(
     return path, dismiss_symptoms(await attach_defects(inspector, hops, defects, attempts))
 
 
+def _are_all_prompt(attempts: Attempts) -> bool:
+    results = list_results(attempts)
+    return bool(results) and all(
+        result.outcome in REACHED_OUTCOMES and result.milliseconds < SLOW_MS for result in results
+    )
+
+
 async def _inspect_without_attempts(
     inspector: HopInspector, search: OwnerSearch, path: NetworkPath
 ) -> tuple[NetworkPath, Sequence[InspectedHop]]:
@@ -144,6 +151,24 @@ async def _compare_configuration(
     if is_above_routing and not path.gaps and not _needs_more_evidence(hops):
         return hops
     return await add_defects(inspector, search, hops, attempts)
+
+
+async def _check_assumptions(
+    inspector: HopInspector,
+    search: OwnerSearch,
+    path: NetworkPath,
+    hops: list[InspectedHop],
+    attempts: Attempts,
+    *,
+    may_connect: bool,
+) -> list[InspectedHop]:
+    """The routes show neither where a connection arrives, nor that its destination should have been translated."""
+    if find_certain_cause(hops) is None:
+        hops = await correct_ingress(inspector, hops, attempts, may_connect=may_connect)
+    defects = await find_wrong_interface(inspector, hops) or await find_missing_service_rules(
+        inspector, search, path, hops
+    )
+    return await attach_defects(inspector, hops, defects, attempts)
 
 
 async def _compare_connections(

@@ -1,14 +1,17 @@
 """Finds the failed or stopped service that is meant to listen on a port that refuses connections."""
 
 from collections.abc import Sequence
+from functools import partial
 
 from bot.core.flow.kinds import DefectKind
 from bot.core.hosts.host import HostFailure
 from bot.core.path.finding_ids import PathFindingId
+from bot.engine.diagnosis.unit_failures import read_failures
 from bot.engine.path.hops import InspectedHop, find_certain_cause
 from bot.engine.path.inspector import HopInspector
 from bot.engine.path.link_defects import LocatedDefect
 from bot.engine.path.variants import read_variant
+from bot.probes._shared.unit_stop import UnitFailure
 from bot.probes.flow_route import Defect
 from bot.probes.flow_units import FlowUnitsFacts
 from bot.probes.unit_states import STALE_PID_FILE, UnitState, UnitStatesFacts
@@ -47,11 +50,14 @@ async def find_failed_unit(inspector: HopInspector, hops: Sequence[InspectedHop]
     (unit,) = matches
     if unit.is_down_on_purpose():
         return [(hop.namespace, Defect(kind=DefectKind.UNIT_STOPPED, target=unit.name, actual=unit.describe_stop()))]
+    read = partial(inspector.observer.run_probe, inspector.hosts[hop.namespace.host])
+    failures = await read_failures(read, {unit.name: unit.result})
     defect = Defect(
         kind=DefectKind.UNIT_FAILED,
         target=unit.name,
         actual=", ".join(filter(None, (unit.result, unit.last_exit))) or unit.detail,
         detail=sources.get(unit.name, "default"),
+        failure=failures.get(unit.name, UnitFailure()),
     )
     return [(hop.namespace, defect)]
 

@@ -167,6 +167,9 @@ def _describe_flow(step: RouteStep, *, has_dnat: bool) -> HopFlow | None:
         interfaces=tuple(filter(None, interfaces)),
         is_local=route.forth.outcome == "local" and not has_dnat,
         source="" if step.flow.has_unknown_source else step.flow.source,
+        bridges=tuple(
+            side.port.master for side in (route.forth, route.back) if side and side.port and side.port.master
+        ),
     )
 
 

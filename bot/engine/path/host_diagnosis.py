@@ -10,6 +10,7 @@ from bot.core.playbook.playbook import list_visit_probes
 from bot.core.report.report import Finding
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.compute import compute, is_large_visit
+from bot.engine.diagnosis.holding_clients import name_holding_clients
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.leads.backends import list_log_leads
 from bot.engine.leads.services import list_logged_errors
@@ -51,7 +52,7 @@ async def _diagnose(inspector: HopInspector, name: str) -> tuple[Snapshot, Seque
     if isinstance(visit, HostFailure):
         return visit
     report = await compute(is_large_visit(visit), diagnose_host, host, visit, playbooks, {})
-    return visit, report.findings
+    return visit, await name_holding_clients(inspector.observer, inspector.hosts, host, report.findings)
 
 
 def _add_netns(hop: PathHop, visit: Snapshot) -> PathHop:

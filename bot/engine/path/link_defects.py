@@ -16,6 +16,29 @@ LocatedDefect = tuple[NamespaceRef, Defect]
 
 
 def find_link_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
+    for namespace, defect in _check_links(layout, survey):
+        if defect.kind is DefectKind.LINK_DOWN:
+            yield (
+                namespace,
+                defect.model_copy(update={"expected": _find_unrouted_peer(layout, survey, namespace, defect)}),
+            )
+        else:
+            yield namespace, defect
+
+
+def _find_unrouted_peer(layout: Layout, survey: RoutingSurvey, namespace: NamespaceRef, defect: Defect) -> str:
+    """An end of the connection that would have no route with the interface up, which restores only its subnets."""
+    own_addresses = layout.list_attachments(namespace)
+    for leg in survey.legs:
+        if leg.namespace == namespace or leg.route.next_hop == defect.actual:
+            for peer in filter(None, (leg.target, leg.source)):
+                is_on_link = any(address.is_in_subnet(peer) for address in own_addresses)
+                if not is_on_link and match_route(layout.configs[namespace], peer, defect.actual) is None:
+                    return peer
+    return ""
+
+
+def _check_links(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
     for namespace, address in survey.addresses:
         yield from check_ingress_link(layout, namespace, address)
     for leg in survey.legs:

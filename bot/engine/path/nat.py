@@ -67,7 +67,7 @@ def find_translations(hop: InspectedHop) -> Sequence[NatEndpoint]:
         conntrack_entries = [
             entry
             for entry in conntrack_entries
-            if not entry.answered or (entry.server, entry.server_port) == destination
+            if entry.by_mark or not entry.answered or (entry.server, entry.server_port) == destination
         ]
     if rules and rules.verdict == "accept" and rules.source_nat == "":
         # these were masqueraded while another route or rule applied

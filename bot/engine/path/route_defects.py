@@ -57,6 +57,7 @@ def _explain_detour(layout: Layout, config: FlowConfigFacts, leg: Leg, legs: Seq
     defect = Defect(
         kind=DefectKind.NO_ROUTE, target=leg.target, interface=leg.route.interface, actual=leg.route.next_hop
     )
+    defect = defect.model_copy(update=_find_selecting_rule(config, leg))
     if leg.reverse_arrival and leg.reverse_arrival.interface != leg.route.interface:
         arrival_text = (
             f", but packets from there arrive on {leg.reverse_arrival.interface}, "
@@ -74,6 +75,15 @@ def _explain_detour(layout: Layout, config: FlowConfigFacts, leg: Leg, legs: Seq
     if any(other.route.next_hop in own_addresses and not other.uses_default_route for other in next_legs):
         return defect.model_copy(update={"detail": ", which sends them back: a routing loop"})
     return None
+
+
+def _find_selecting_rule(config: FlowConfigFacts, leg: Leg) -> dict[str, str]:
+    """The fields of a defect for the table that the kernel has used, if it is not the main one."""
+    table = next(iter(leg.route.rule_targets), "main")
+    rules = [
+        rule for rule in (*list_matching_rules(config, leg.target, leg.source), *config.rules) if rule.table == table
+    ]
+    return {"table": table, "rule": rules[0].text} if rules and table != "main" else {}
 
 
 def describe_unusable_links(config: FlowConfigFacts) -> str:

@@ -32,10 +32,13 @@ from bot.engine.path.changes import compare_with_history
 from bot.engine.path.compare import MAX_ORIGINS, list_observations
 from bot.engine.path.connection_leads import find_dns_leads, find_nat_leads, find_route_leads
 from bot.engine.path.containers import NO_ENGINE, find_namespace, match_containers
+from bot.engine.path.defects import attach_defects
 from bot.engine.path.dns_lookup import Lookup, LookupTracer, check_dns_server
 from bot.engine.path.explain import investigate
 from bot.engine.path.hops import NOT_REQUESTED, Attempts, InspectedHop, list_results
 from bot.engine.path.host_diagnosis import add_host_diagnoses
+from bot.engine.path.idle_timeouts import find_idle_timeout
+from bot.engine.path.ingress import apply_arrivals
 from bot.engine.path.inspector import DNS_PORT, HopInspector
 from bot.engine.path.network_path import NetworkPath, RouteStep, find_path
 from bot.engine.path.next_steps import add_next_steps
@@ -44,6 +47,7 @@ from bot.engine.path.prefetch import connect_and_prefetch
 from bot.engine.path.response import check_response, prepare_observer
 from bot.engine.path.route_leads import find_other_route_leads
 from bot.engine.path.side_paths import find_inbound_path
+from bot.engine.path.success_notes import list_success_notes
 from bot.engine.ports.clock import Clock
 from bot.engine.trends.config_history import RecentChanges
 from bot.probes.flow_attempts import BURST_SIZE, Attempt, Comparison, FlowAttemptsFacts
@@ -150,6 +154,7 @@ class PathService:
                 budget=connections_left,
                 allow_external=may_leave,
             )
+            hops = await attach_defects(inspector, hops, await find_idle_timeout(inspector, hops), attempts)
         hops = await check_dns_server(inspector, search, question, hops, attempts)
         verdict = _evaluate(question, path, hops, attempts, lookup)
         change_notes: Sequence[str] = ()
@@ -161,7 +166,9 @@ class PathService:
         if question.capture and is_resolved:
             progress.report(3, f"capturing headers for up to {MAX_CAPTURE_SECONDS} seconds")
             capture = await capture_path(inspector, path, question)
-        hop_notes = list_observations(hops) if _is_unexplained(verdict) else ()
+        if capture and _is_unexplained(verdict):
+            hops = await apply_arrivals(inspector, hops, capture.arrivals, attempts)
+            verdict = _evaluate(question, path, hops, attempts, lookup)
         report = PathReport(
             run=run,
             started=format_timestamp(started),
@@ -179,7 +186,7 @@ class PathService:
             cause=verdict.cause,
             unknown=tuple(caveats),
             capture=capture,
-            observations=(*lookup.notes, *change_notes, *hop_notes),
+            observations=(*lookup.notes, *change_notes, *(list_observations(hops) if _is_unexplained(verdict) else ())),
             failures={**search.failures, **inspector.failures},
         )
         report = await check_response(
@@ -194,9 +201,7 @@ class PathService:
         )
         if question.with_diagnosis and not lookup.hops:
             report = await add_host_diagnoses(inspector, report)
-        report = await attribute_path(inspector.observer, inspector.hosts, report)
-        report = add_next_steps(report, question, hops, self.inventory.hosts)
-        report = await _add_connection_leads(inspector, search, question, report, client=path.steps[0], hops=hops)
+        report = await _add_advice(inspector, search, question, report, client=path.steps[0], hops=hops)
         return report.model_copy(update={"seconds": round((self.clock.now() - started).total_seconds(), 3)})
 
     async def _find_path(
@@ -259,6 +264,21 @@ class PathService:
         if name not in self.inventory.hosts:
             raise RequestError(f'no host "{name}"{suggest_name(name, self.inventory.hosts)}')
         return self.inventory.hosts[name]
+
+
+async def _add_advice(
+    inspector: HopInspector,
+    search: OwnerSearch,
+    question: PathQuestion,
+    report: PathReport,
+    *,
+    client: RouteStep,
+    hops: Sequence[InspectedHop],
+) -> PathReport:
+    report = await attribute_path(inspector.observer, inspector.hosts, report)
+    report = add_next_steps(report, question, hops, inspector.hosts)
+    report = await _add_connection_leads(inspector, search, question, report, client=client, hops=hops)
+    return report.model_copy(update={"notes": list_success_notes(inspector, report, hops)})
 
 
 async def _add_connection_leads(

@@ -59,3 +59,12 @@ def _was_stopped(values: Mapping[str, str], switched_off: str) -> bool:
     # can deactivate its own unit after a fatal error.
     may_stop_itself = values.get("Type", "").startswith(("notify", "dbus")) and not switched_off
     return started < deactivated < exited and not may_stop_itself
+
+
+class UnitFailure(Facts):
+    """Why a service exited."""
+
+    reason: str = ""
+    """Completes a sentence about it, as in 'logged "Address already in use"'; empty if no reason is known."""
+    persists: bool = False
+    """Whether it would fail in the same way if it were started now."""

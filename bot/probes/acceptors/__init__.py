@@ -63,7 +63,7 @@ class AcceptorsFacts(PartialFacts):
 
 
 SCRIPT = (
-    require_tools("grep", "awk", "ls")
+    require_tools("grep", "awk", "ls", "xargs")
     + LIST_PROCESSES
     + LIST_DESCRIPTORS
     + UNPRIVILEGED
@@ -71,6 +71,7 @@ SCRIPT = (
         __name__,
         "sample_threads.sh",
         READ_RECORDS=READ_RECORDS,
+        SUMMARIZE_THREADS=read_script(__name__, "summarize_threads.awk"),
         COUNT_THROTTLED=read_script(__name__, "count_throttled.sh"),
     )
 )
@@ -104,6 +105,16 @@ class _Thread:
             self.wchan = content.strip()
 
 
+@dataclass(frozen=True, slots=True)
+class _ThreadSummary:
+    total: int
+    lasting: int
+    """The threads that are in all samples. Only they count as blocked or stopped."""
+    blocked: int
+    stopped: int
+    blocked_in: str
+
+
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFacts:
     """Parse the processes with the socket open, then the state of their threads. Raises ParseError."""
     text, unseen = split_not_read(readings[-1].text)
@@ -114,6 +125,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
     holders: list[tuple[int, int, int]] = []
     samples: list[dict[int, dict[str, _Thread]]] = []
     processes: defaultdict[int, _Process] = defaultdict(_Process)
+    summaries: dict[int, _ThreadSummary] = {}
     from_earlier_release = False
     for line in text.splitlines():
         match line.split():
@@ -121,9 +133,11 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
                 holders.append((parse_number(holder_pid), parse_number(inode), parse_number(descriptor_count)))
             case ["throttled", throttled_pid, periods]:
                 processes[parse_number(throttled_pid)].throttled_period_counts.append(parse_number(periods))
+            case ["threads", owner_pid, *summary]:
+                summaries[parse_number(owner_pid)] = _parse_summary(summary)
             case ["switches", switched_pid, count]:  # only from the probe of 0.4 and earlier
                 processes[parse_number(switched_pid)].context_switch_counts.add(parse_number(count))
-            case ["sample" | "look" as keyword, _]:
+            case ["sample" | "look" as keyword, _]:  # the probes of 0.5 and earlier list every thread
                 from_earlier_release = keyword == "look"
                 samples.append({})
             case _ if line:
@@ -138,15 +152,16 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
                     threads.setdefault(tid, _Thread()).add_file(file_name, rest)
                 else:
                     raise ParseError(f"expected the state of a thread, got {line[:60]!r}")
-    if not holders or len(samples) != SAMPLE_COUNT:
+    if not holders or not (summaries or len(samples) == SAMPLE_COUNT):
         raise ParseError(
             f"expected processes and {SAMPLE_COUNT} readings of them, got {len(holders)} and {len(samples)}"
         )
+    summaries |= {pid: _summarize([sample.get(pid, {}) for sample in samples]) for pid in set().union(*samples)}
     return AcceptorsFacts(
         acceptors=[
-            _build_acceptor(pid, inode, descriptor_count, processes[pid], [sample.get(pid, {}) for sample in samples])
+            _build_acceptor(pid, inode, descriptor_count, processes[pid], summaries[pid])
             for pid, inode, descriptor_count in holders
-            if any(pid in sample for sample in samples)
+            if pid in summaries
         ],
         from_earlier_release=from_earlier_release,
         unseen=unseen,
@@ -165,24 +180,47 @@ def _explain_unowned(inodes: Sequence[str], other_facts: JoinedFacts) -> list[st
     return [f"the process listening on {names} is not visible: {DENIED}"]
 
 
-def _build_acceptor(
-    pid: int, inode: int, descriptor_count: int, process: _Process, samples: Sequence[Mapping[str, _Thread]]
-) -> Acceptor:
+def _parse_summary(words: Sequence[str]) -> _ThreadSummary:
+    match words:
+        case [total, lasting, blocked, stopped, *wchan]:
+            return _ThreadSummary(
+                total=parse_number(total),
+                lasting=parse_number(lasting),
+                blocked=parse_number(blocked),
+                stopped=parse_number(stopped),
+                blocked_in=sanitize_text(" ".join(wchan), 64),
+            )
+    raise ParseError(f"expected the counts of threads, got {' '.join(words)[:60]!r}")
+
+
+def _summarize(samples: Sequence[Mapping[str, _Thread]]) -> _ThreadSummary:
     tids_in_all_samples = set.intersection(*(set(sample) for sample in samples))
     blocked_tids = [
         tid for tid in sorted(tids_in_all_samples, key=int) if all(sample[tid].state == "D" for sample in samples)
     ]
     stopped_tids = [tid for tid in tids_in_all_samples if all(sample[tid].is_stopped() for sample in samples)]
-    has_run = len(process.context_switch_counts) > 1
     wchans = (sanitize_text(samples[-1][tid].wchan, 64) for tid in blocked_tids)
+    return _ThreadSummary(
+        total=len(samples[-1]) or len(samples[0]),
+        lasting=len(tids_in_all_samples),
+        blocked=len(set(blocked_tids) - set(stopped_tids)),
+        stopped=len(stopped_tids),
+        blocked_in=next((wchan for wchan in wchans if wchan not in ("", "0")), ""),
+    )
+
+
+def _build_acceptor(
+    pid: int, inode: int, descriptor_count: int, process: _Process, threads: _ThreadSummary
+) -> Acceptor:
+    has_run = len(process.context_switch_counts) > 1
     return Acceptor(
         inode=inode,
         pid=pid,
         process=process.name,
-        threads=len(samples[-1]) or len(samples[0]),
-        blocked=len([tid for tid in blocked_tids if tid not in stopped_tids]),
-        blocked_in=next((wchan for wchan in wchans if wchan not in ("", "0")), ""),
-        stopped=bool(tids_in_all_samples) and len(stopped_tids) == len(tids_in_all_samples) and not has_run,
+        threads=threads.total,
+        blocked=threads.blocked,
+        blocked_in=threads.blocked_in,
+        stopped=0 < threads.lasting == threads.stopped and not has_run,
         descriptors=descriptor_count,
         fd_limit=process.fd_limit,
         throttled=max(0, process.throttled_period_counts[-1] - process.throttled_period_counts[0])

@@ -49,7 +49,7 @@ while [ $# -ge 4 ]; do
   case $files in
     *" /proc/$pid/task/"*) ;;
     *)
-      files="$files $(echo "/proc/$pid"/task/*/stat "/proc/$pid"/task/*/wchan)"
+      files="$files /proc/$pid/task/*/stat /proc/$pid/task/*/wchan"
       process_files="$process_files /proc/$pid/limits /proc/$pid/comm" groups="$groups /proc/$pid/cgroup"
       ;;
   esac
@@ -65,9 +65,9 @@ print_throttled() {
 
 print_throttled
 for round in 1 2 3; do
-  echo "sample $round"
-  grep -sH '' $files
+  echo $files | xargs grep -sH '' /dev/null
+  echo sampled
   [ $round = 3 ] || sleep 0.2 2>/dev/null || sleep 1
-done
+done | awk "$SUMMARIZE_THREADS"
 print_throttled
 : # without a CPU quota, the last grep finds nothing

@@ -322,7 +322,7 @@ def _list_closing_servers(scope: NamespaceScope, rows: NamespaceRows) -> Iterato
             port=port,
             process=rows.process_name(pid),
             closed=closed_count,
-            attempts=attempts,
+            attempts=max(attempts, closed_count),  # some of them were opened before the capture began
             client=client,
             internal=is_internal(client) or client.startswith("127.") or client == "::1",
             logged=rows.log_message_by_pid.get(pid, ""),

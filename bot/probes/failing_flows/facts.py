@@ -13,6 +13,7 @@ from bot.probes._shared.flow_labels import format_endpoint
 from bot.probes._shared.limit_settings import name_accept_limit
 from bot.probes._shared.logs.errors import LoggedError
 from bot.probes._shared.logs.gaps import GapReason, LogGap, describe_gaps
+from bot.probes._shared.unit_stop import UnitFailure
 
 _DNS_PORT = 53
 _OUTCOME_BY_KIND = {"dns": "unanswered", "half-open": "stuck half-open", "unroutable": "dropped with no route back"}
@@ -323,6 +324,8 @@ class StoppedService(Facts):
     """Whether it has been down for two minutes, or since the previous visit. Otherwise this may be a deploy."""
     running: bool = False
     """Whether it was started again, but has not opened a port."""
+    failure: UnitFailure = UnitFailure()
+    """The reason that it logged."""
 
 
 class FailingFlowsFacts(PartialFacts, DerivedFacts):

@@ -32,7 +32,9 @@ from bot.probes._shared.flow import ENTER_FLOW, HEX_ADDRESS, LINK_HEADER, LINK_K
 from bot.probes._shared.flow_labels import format_endpoint
 from bot.probes._shared.names import RESOLVE
 from bot.probes._shared.text import parse_number, require_tools
+from bot.probes._shared.unit_stop import UnitFailure
 from bot.probes.container_engine.facts import DockerLayout
+from bot.probes.flow_route.forgotten import ForgottenConnections
 from bot.probes.flow_route.outer_packets import MAX_POLICIES, InnerPacket, OuterPackets, find_outer_packets
 from bot.probes.flow_route.rules import MAX_RULES, describe_policy, list_rule_targets
 from bot.probes.routes import parse_route_address
@@ -167,6 +169,14 @@ class Defect(Facts):
     """The container that it concerns."""
     address: str = ""
     """The host's address on which that container's port is published."""
+    rule: str = ""
+    """The routing rule that selects `table`."""
+    table: str = ""
+    """The routing table that lacks the route, if it is not the main one."""
+    forgotten: ForgottenConnections = ForgottenConnections()
+    """For an idle timeout, the connections that it has ended."""
+    failure: UnitFailure = UnitFailure()
+    """For a failed service, the reason that it logged."""
 
 
 class FlowRouteFacts(DerivedFacts):

@@ -65,6 +65,8 @@ class TrackedFlow(Facts):
     """Destination address of the replies. It differs from `source` if this host applies SNAT."""
     idle: Seconds[int]
     """Seconds since the last packet of an unreplied UDP flow; 0 for others."""
+    by_mark: bool = False
+    """Whether it is an IPVS entry in a namespace with firewall-mark services, which no address or port identifies."""
 
 
 class ConfiguredName(Facts):
@@ -167,6 +169,7 @@ _ROW_KINDS = (
     "listen",
     "tracked",
     "balanced",
+    "services",
     "group",
     "served",
     "table",
@@ -213,7 +216,10 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowSeenFac
     return FlowSeenFacts(
         listeners=[_parse_listener(row) for row in rows_by_kind["listen"]],
         tracked=[_parse_conntrack_entry(row, udp_timeout) for row in rows_by_kind["tracked"]]
-        + [_parse_ipvs_connection(row.split()) for row in rows_by_kind["balanced"]],
+        + [
+            _parse_ipvs_connection(row.split(), by_mark=bool(rows_by_kind["services"]))
+            for row in rows_by_kind["balanced"]
+        ],
         entries=entry_count,
         limit=limit,
         buckets=buckets,
@@ -307,7 +313,7 @@ def _parse_conntrack_entry(line: str, udp_timeout: int) -> TrackedFlow:
     raise ParseError(f"expected a conntrack entry, got {line[:60]!r}")
 
 
-def _parse_ipvs_connection(row: Sequence[str]) -> TrackedFlow:
+def _parse_ipvs_connection(row: Sequence[str], *, by_mark: bool) -> TrackedFlow:
     try:
         source, source_port, server, port, state = row
         client = parse_hex_address(source)
@@ -320,6 +326,7 @@ def _parse_ipvs_connection(row: Sequence[str]) -> TrackedFlow:
             server_port=int(port, 16),
             client=client,
             idle=0,
+            by_mark=by_mark,
         )
     except ValueError:
         raise ParseError(f"expected an IPVS connection, got {' '.join(row)[:60]!r}") from None

@@ -86,6 +86,7 @@ elif [ "$(id -u)" != 0 ]; then
 elif [ "$entry_count" != 0 ] && [ "$flow_port" != 0 ]; then
   list_conntrack "$flow_pid" -p "$flow_protocol" -d "$flow_to" --dport "$flow_port" | select_entries
 fi
+! grep -qs '^FWM ' "$net/ip_vs" || echo 'services marked'
 [ ! -r "$net/ip_vs_conn" ] || head -n "$MAX_BALANCED" "$net/ip_vs_conn" |
   awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'
     BEGIN {

@@ -175,7 +175,10 @@ def _build_group(row: re.Match[str], stats: _Stats) -> DescriptorGroup:
         raise ParseError(f"expected a kind of descriptor, got {kind[:40]!r}")
     can_leak = kind != "files" and not kind.endswith(("accepted", "listener"))
     return DescriptorGroup(
-        count=count, label=label, abandoned=can_leak and count >= MIN_COPIES and 100 * int(row["used"]) <= count
+        count=count,
+        label=label,
+        abandoned=can_leak and count >= MIN_COPIES and 100 * int(row["used"]) <= count,
+        client=name.strip("[]") if kind == "tcp-accepted" else "",
     )
 
 

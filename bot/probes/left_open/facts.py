@@ -191,6 +191,8 @@ class DescriptorGroup(Facts):
     abandoned: bool
     """Whether they look leaked: the process opened at least 20 of them itself, they are not different files, and at
     most 1% were closed, received TCP data while it was watched, or are awaiting a reply to a recent request."""
+    client: str = ""
+    """For accepted TCP connections, the client's address."""
 
 
 class DescriptorTable(InProcess):
@@ -214,6 +216,12 @@ class DescriptorTable(InProcess):
     def contents(self) -> str:
         """The groups in words, such as "1016 pipes, 60 eventfd descriptors"."""
         return ", ".join(f"{group.count} {group.label}" for group in self.groups)
+
+    @computed_field
+    @property
+    def top_client(self) -> str:
+        """The address of a TCP client whose connections take more than half of the descriptors; otherwise empty."""
+        return next((group.client for group in self.groups if 2 * group.count > self.descriptors), "")
 
     @computed_field
     @property

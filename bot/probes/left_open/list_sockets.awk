@@ -55,6 +55,8 @@ function list_tcp(id, pid,   command, answered, state, receive_queue, send_queue
         if (port in listens) add_socket(inode, id, "tcp-accepted", local, port, waiting)
         else add_socket(inode, id, "tcp-outgoing", remote, id " " remote, waiting)
         peer[inode] = remote
+        socket_at[id, local, remote] = inode
+        other_end[inode] = id SUBSEP remote SUBSEP local
         unsent[inode] = send_queue
         has_left[inode] = state != "ESTAB"
       }

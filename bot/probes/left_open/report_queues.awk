@@ -6,6 +6,12 @@ function is_waiting_for_peer(inode) {
   return acknowledged[inode] == first_acknowledged[inode]
 }
 
+# Returns whether only one process holds both ends of a connection. It then waits for nobody else.
+function is_own_peer(inode,   other) {
+  other = inode in other_end ? socket_at[other_end[inode]] : peer[inode]
+  return holders[inode] == " " owner[inode] && holders[other] == holders[inode]
+}
+
 # Returns whether a process has sent a request on a connection of its own, and has had no reply.
 function is_waiting_for_reply(inode) {
   if (kind[inode] != "tcp-outgoing" || has_left[inode] || amount[inode]) return 0
@@ -56,6 +62,7 @@ function survey_sockets(   inode) {
     if (inode in served_late) is_slow[owner[inode] " " service[inode], kind[inode]] = 1
     if (listed[inode] != round) continue
     if (kind[inode] ~ /listener/) listener_of[service[inode]] = inode
+    if (is_own_peer(inode)) continue
     if (is_waiting_for_peer(inode)) flag_holders(inode, ",sending")
     if (is_waiting_for_reply(inode) && !has_moved(inode)) flag_holders(inode, ",upstream")
   }

@@ -61,8 +61,8 @@ class Listener(InWorkload):
     dropped_per_second: PerSecond[float | None] = None
     """Packets that this socket dropped per second during the visit; null unless `drops` was read twice."""
     wait: Seconds[float | None] = 0.0
-    """Seconds that a client waits to be accepted: the queue length divided by the accept rate, and at least the age of
-    the oldest client. 0 unless more than 12 were waiting in the first sample; null if it could not be measured."""
+    """Seconds that a client waits to be accepted: the age of the oldest client, plus at most one sampling window if the
+    accept rate suggests more. 0 unless more than 12 were waiting in the first sample; null if not measured."""
     accepted_per_second: PerSecond[float | None] = None
     """Connections accepted per second on this port during the visit; null if not measured, or if the queue drained."""
     peak: int = 0
@@ -257,7 +257,8 @@ def _parse_waits(row: str) -> tuple[int, dict[str, float | None]]:
     if not still_waiting:  # the queue drained, so the accept rate may be higher than measured
         return port, {"wait": wait_seconds}
     if accept_rate:
-        wait_seconds = max(wait_seconds, waiting / accept_rate)
+        # A server that pauses accepts in bursts, so its rate says nothing about the time beyond one more sample.
+        wait_seconds = min(max(wait_seconds, waiting / accept_rate), wait_seconds + float(seconds_text))
     return port, {"wait": round(wait_seconds, 1), "accepted_per_second": round(accept_rate, 1)}
 
 

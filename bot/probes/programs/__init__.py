@@ -13,6 +13,7 @@ from bot.probes._shared.cgroup import parse_cgroup
 from bot.probes._shared.derived import DerivedFacts
 from bot.probes._shared.owner import Owner, describe_owner
 from bot.probes._shared.text import LIST_DESCRIPTORS, get_known_facts, parse_number, require_evidence
+from bot.probes._shared.unit_stop import UnitFailure
 from bot.probes._shared.workload import describe_workload
 from bot.probes.netns import NetnsFacts
 from bot.probes.units import UnitsFacts
@@ -62,6 +63,8 @@ class ProgramsFacts(PartialFacts):
     """Programs of the host itself first, then those in containers; at most 1000."""
     switched_off: dict[str, str] = Field(default_factory=dict)
     """For each missing program of `expect.programs` whose unit has not crashed: "disabled" or "masked", if it is."""
+    failures: dict[str, UnitFailure] = Field(default_factory=dict)
+    """For each missing program whose unit has logged why it failed: that reason."""
 
 
 GATHER = Gather(

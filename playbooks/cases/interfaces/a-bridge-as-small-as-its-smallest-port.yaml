@@ -1,4 +1,4 @@
-about: As the kernel does it by itself.
+about: The kernel lowers the bridge's MTU to the tunnel's, but not that of a container's port.
 facts:
   units: {}
   netns:
@@ -20,4 +20,4 @@ facts:
     source: dmesg
     covers_seconds: 90000.0
     events: []
-expect: {status: ok}
+expect: {status: ok, findings: [{id: bridge-mtu-mismatch, severity: info}]}

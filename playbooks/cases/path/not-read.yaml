@@ -7,7 +7,7 @@ facts:
 expect:
   status: unknown
   undecided: [path-link-down, path-prefix-differs, path-static-neighbor-wrong, path-gateway-wrong, path-route-discards,
-    path-recent-change,
+    path-recent-change, path-idle-timeout, path-no-service-rules, path-wrong-interface,
     path-subnet-route-missing, path-table-unused, path-tunnel-endpoint-wrong, path-sysctl-blocks, path-dnat-mismatch,
     path-resolver-differs, path-name-not-served, path-answer-differs, path-routing-daemon,
     path-routing-session, path-routing-unread, path-overlay-differs,

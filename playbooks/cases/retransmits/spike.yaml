@@ -30,8 +30,8 @@ facts:
 expect:
   status: warning
   findings:
-  - {id: retransmission-spike, severity: warning, scope: {netns: '2'}, evidence: {percent: 2.0, peers: [10.0.0.9], connections: ['10.0.0.2:40000
-          > 10.0.0.9:5432, retries 2, retransmitted 7']}, summary: 'shop: 2.0% of segments were retransmitted (100 of 5000)'}
+  - {id: retransmission-spike, severity: warning, scope: {netns: '2'}, evidence: {percent: 1.961, peers: [10.0.0.9], connections: ['10.0.0.2:40000
+          > 10.0.0.9:5432, retries 2, retransmitted 7']}, summary: 'shop: 2.0% of segments were retransmissions (100 of 5100)'}
   measures:
     - {id: retransmitted-now, scope: {namespace: shop}, value: 2}
     - {id: retransmitted-share, scope: {namespace: shop}, value: 2}

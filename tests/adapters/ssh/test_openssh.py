@@ -549,3 +549,4 @@ async def test_silent_host_times_out_quickly(
         assert time.monotonic() - started < 5
     assert failure.cause is FailureCause.TIMEOUT
     assert "is not responding" in failure.reason
+    assert failure.is_unanswered

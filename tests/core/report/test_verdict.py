@@ -4,8 +4,10 @@ from typing import Any
 
 import pytest
 
-from bot.core.report.report import Finding, HostReport, Report, Severity, Status, UndecidedFinding
+from bot.core.report.report import EvidenceUnit, Finding, HostReport, Report, Severity, Status, UndecidedFinding
 from bot.core.report.verdict import build_verdict, find_absent
+from bot.engine.change.propose import proposal_of_record
+from tests.fakes.approval import make_pending_record
 
 
 def make_finding(fingerprint: str = "f1", **fields: Any) -> Finding:
@@ -38,3 +40,17 @@ def test_cause_is_resolved_only_if_a_later_report_proves_it_absent(case: str) ->
 def test_host_with_undecided_checks_is_not_counted_as_healthy() -> None:
     assert build_verdict(make_report()).fine == 1
     assert build_verdict(make_report(undecided=(UNDECIDED,))).fine == 0
+
+
+@pytest.mark.parametrize(("refused", "fixes"), [(None, [1]), ("read-only", [])])
+def test_an_informational_finding_is_shown_with_its_fix(refused, fixes):
+    proposal = proposal_of_record(make_pending_record()).model_copy(update={"fingerprint": "f1", "refused": refused})
+    report = make_report(findings=(make_finding(severity=Severity.INFO),), proposals=(proposal,))
+    assert [len(cause.fixes) for cause in build_verdict(report).causes] == fixes
+
+
+@pytest.mark.parametrize(("failing", "shown"), [(1, ("full",)), (0, ())])
+def test_an_informational_finding_is_shown_if_clients_are_failing(failing, shown):
+    units = {"failing": EvidenceUnit(label="Failing", unit="connections", proves=True)}
+    finding = make_finding(severity=Severity.INFO, evidence={"failing": failing}, units=units)
+    assert build_verdict(make_report(findings=(finding,))).minor_failures == shown

@@ -24,7 +24,7 @@ from bot.core.visit.probe import (
     Sampling,
     Unknown,
 )
-from bot.core.visit.program import compose_program, program_limits, with_dependencies
+from bot.core.visit.program import compose_program, extend_timeouts, program_limits, with_dependencies
 from bot.core.visit.shell import MAX_NETNS, RUN_VISIT
 from tests.shells import EACH_SHELL
 
@@ -121,6 +121,11 @@ def test_failing_probe_does_not_affect_the_others(shell, script: str, reason: st
     outcomes = visit(shell, probe("bad", script, timeout=limit, max_bytes=4096), OK_PROBE, feed=feed)
     assert outcomes["bad"] == Unknown(reason)
     assert text_of(outcomes["ok"]) == "fine\n"
+
+
+def test_a_factor_extends_the_time_limit(shell) -> None:
+    probes = extend_timeouts([probe("slow", "sleep 1.5; echo fine", timeout=1.0)], 10)
+    assert text_of(visit(shell, *probes)["slow"]) == "fine\n"
 
 
 def test_failed_probe_skips_its_later_samples(shell) -> None:

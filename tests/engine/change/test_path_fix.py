@@ -44,7 +44,7 @@ async def test_a_retest_decides_the_effect(
 ) -> None:
     bot = make_bot()
     bot.paths = SimpleNamespace(trace=AsyncMock(return_value=SimpleNamespace(status=PathStatus(status))))
-    located_cause = (None, SimpleNamespace(fingerprint=cause)) if cause else None
+    located_cause = (None, SimpleNamespace(id="path-no-route", fingerprint=cause)) if cause else None
     monkeypatch.setattr(path_fixes, "describe_path_after_change", lambda _: "note")
     monkeypatch.setattr(path_fixes, "locate_cause", lambda _: located_cause)
     assert await path_fixes.verify_by_path(bot, seed(bot), parse_question("web-1", "db-1:5432")) == (

@@ -247,6 +247,21 @@ async def test_change_is_postponed_while_the_host_is_unreachable(world: ChangeHa
     assert result.state is ChangeState.DONE
 
 
+@pytest.mark.parametrize(("is_unanswered", "state"), [(True, ChangeState.DONE), (False, ChangeState.APPROVED)])
+async def test_waiting_for_a_change_retries_only_an_unanswered_login(world, monkeypatch, is_unanswered, state):
+    bot = world.bot(login_retry=600)
+    change = await world.propose_and_approve(bot)
+    failures = [CONNECTION_FAILURE.model_copy(update={"is_unanswered": is_unanswered})] * 2
+    run = world.shell.run
+
+    async def fail_at_first(*arguments, **options):
+        return failures.pop() if failures else await run(*arguments, **options)
+
+    monkeypatch.setattr(world.shell, "run", fail_at_first)
+    assert (await bot.wait_until_settled(change)).state is state
+    assert world.shell.sent.count("apply") == is_unanswered
+
+
 async def test_vote_of_a_deactivated_approver_is_dropped_at_the_claim(world: ChangeHarness) -> None:
     bot = world.bot()
     change = await world.propose_and_approve(bot)

@@ -134,7 +134,7 @@ FAULTS = {
     ),
     "idle connections that a firewall forgot": Scenario(
         "client", [SERVE, EXPIRE_CONNTRACK, "client> pool 10.66.3.2 80 4 6", "wait 6"], "stalled",
-        "path-old-connections-hang"
+        "path-idle-timeout"
     ),
     "the same without a test connection": Scenario(
         "client", [SERVE, EXPIRE_CONNTRACK, "client> pool 10.66.3.2 80 4 6", "wait 6"],

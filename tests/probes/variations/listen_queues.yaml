@@ -25,7 +25,7 @@ a-slow-server-1:
       old: "waits 80 600 2.00 599 588 61000"
       new: "waits 80 600 2.02 599 588 61000"
   facts:
-    - 'listeners.0.wait = 100.8'
+    - 'listeners.0.wait = 63.0'
     - 'listeners.0.accepted_per_second = 5.9'
 a-slow-server-2:
   case: a-slow-server
@@ -33,7 +33,7 @@ a-slow-server-2:
     - old: "waits 80 600 2.00 600 588 61000"
       new: "waits 80 600 2.00 599 588 61000"
   facts:
-    - 'listeners.0.wait = 99.8'
+    - 'listeners.0.wait = 63.0'
 a-slow-server-3:
   case: a-slow-server
   edits:

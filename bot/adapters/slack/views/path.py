@@ -85,6 +85,8 @@ def build_path_footer(report: PathReport, command: str = "") -> tuple[Block, ...
         blocks.append(rich_text_block(bold_line("Path"), path))
     if report.observations:
         blocks.append(context_block("Checked: " + " ".join(report.observations[:MAX_HOPS])))
+    if report.notes:
+        blocks.append(context_block(" ".join(report.notes)))
     if report.unknown:
         blocks.append(context_block("Unknown: " + "; ".join(report.unknown[:4])))
     if report.status is not PathStatus.OK:

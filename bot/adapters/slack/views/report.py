@@ -30,6 +30,7 @@ from bot.adapters.slack.views.steps import build_step_blocks
 from bot.adapters.slack.views.verdict import (
     MAX_CAUSES,
     build_incomplete_blocks,
+    build_minor_failure_blocks,
     early_verdict_message,
     format_heading,
     name_hosts,
@@ -95,6 +96,8 @@ def run_progress_message(
         else:
             waiting_note = "Still running checks."
         progress = f"{progress} {waiting_note}".strip()
+    if step is not None and step.is_retrying:
+        progress = f"{step.message}."
     line = text_line("Checking ", text_run(subject, bold=True), f"{requester_suffix}… {progress}".rstrip())
     hop_elements = (bullet_list(step.hops),) if step and step.hops else ()
     buttons = (cancel_button(step.run),) if step else ()
@@ -151,6 +154,7 @@ def build_run_footer(
     blocks += build_incomplete_blocks(verdict)
     if verdict.causes and verdict.hosts > 1 and (other_hosts_note := _describe_others(verdict)):
         blocks.append(rich_text_block(text_line(other_hosts_note)))
+    blocks += build_minor_failure_blocks(verdict)
     blocks += build_expected_lines(verdict)
     has_problems = bool(verdict.causes or verdict.unknown)
     if has_problems or verdict.notes or verdict.earlier:

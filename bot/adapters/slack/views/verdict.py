@@ -39,6 +39,7 @@ SEVERITY_WORDS: Mapping[Severity, str] = {
 }
 MAX_STILL_OPEN = 3
 STILL_OPEN = "Still open"
+MAX_MINOR_FAILURES = 2
 MAX_EARLIER_EVENTS = 3
 ACRONYMS = frozenset({"dns", "ipvs", "mtu", "udp", "vrrp"})
 HOST_COUNTS_BLOCK = "host-counts"
@@ -225,6 +226,13 @@ def _still_open_blocks(open_findings: Sequence[OpenFinding], *, show_hosts: bool
         yield rich_text_block(bold_line("Still open", " from ", local_time(finding.since), sentence))
     if len(open_findings) > MAX_STILL_OPEN:
         yield rich_text_block(text_line(f"and {len(open_findings) - MAX_STILL_OPEN} more"))
+
+
+def build_minor_failure_blocks(verdict: Verdict) -> Iterator[Block]:
+    for summary in verdict.minor_failures[:MAX_MINOR_FAILURES]:
+        yield rich_text_block(bold_line("Info: ", text_run(f"{summary}.", max_length=300)))
+    if len(verdict.minor_failures) > MAX_MINOR_FAILURES:
+        yield rich_text_block(text_line(f"and {len(verdict.minor_failures) - MAX_MINOR_FAILURES} more under Evidence"))
 
 
 def _earlier_blocks(verdict: Verdict) -> Iterator[Block]:

@@ -1,4 +1,4 @@
-about: of 600 clients that waited 2 s ago, 588 still do; the server accepts 6 a second, and the last waits 100 s
+about: of 600 clients that waited 2 s ago, 588 still do; the server accepts 6 a second, and the oldest has waited 61 s
 readings:
   - text: |
       in 4026532414 100.00
@@ -10,6 +10,6 @@ readings:
       waits 80 600 2.00 600 588 61000
     uptime: 102.0
 facts:
-  listeners.0.wait: 100.0
+  listeners.0.wait: 63.0
   listeners.0.accepted_per_second: 6.0
   listeners.0.dropped_per_second: 0.0

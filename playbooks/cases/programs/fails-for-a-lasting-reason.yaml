@@ -1,0 +1,10 @@
+about: Its port is taken, so a restart would fail too.
+inventory: {programs: [nginx]}
+facts:
+  programs:
+    running: []
+    failures:
+      nginx: {reason: 'logged "Address already in use", and that port is still in use', persists: true}
+expect:
+  status: critical
+  findings: [{id: program-missing, offers: []}]

@@ -1,0 +1,3 @@
+text: |
+  holder 3
+unknown: expected a process

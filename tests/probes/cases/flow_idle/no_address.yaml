@@ -1,0 +1,3 @@
+text: |
+  ipvs nowhere C58A
+unknown: expected
