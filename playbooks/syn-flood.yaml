@@ -119,7 +119,7 @@ findings:
     resolved: clients are connecting without SYN cookies again
     cause:
       - when: flood
-        text: Most handshakes are not being completed, which suggests a SYN flood.
+        text: Most handshakes are not being completed. Either the replies are being lost, or this is a SYN flood.
       - text: More clients are connecting at once than the listener's backlog can hold.
     explanation:
       - when: flood

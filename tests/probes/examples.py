@@ -17,6 +17,7 @@ from bot.core.visit.probe import Facts, Reading, Unknown
 from bot.core.visit.program import compose_program
 from bot.core.visit.recording import load_recording, replay_recording
 from bot.probes import catalog
+from bot.probes._shared.unit_stop import UnitFailure
 from bot.probes.failing_flows.facts import StoppedService
 from bot.probes.flow_route import Defect, FlowContainer
 from bot.probes.ipvs.facts import WithdrawnServer
@@ -91,6 +92,9 @@ def _read_comparisons() -> Iterator[tuple[str, Facts]]:
     yield "ipvs.withdrawn[]", WithdrawnServer.model_validate(drained_case["facts"]["ipvs"]["withdrawn"][0])
     traffic = yaml.safe_load((PLAYBOOKS / "cases/traffic/service-stopped.yaml").read_text())["facts"]["failing_flows"]
     yield "failing_flows.stopped_services[]", StoppedService.model_validate(traffic["stopped_services"][0])
+    programs = yaml.safe_load((PLAYBOOKS / "cases/programs/fails-for-a-lasting-reason.yaml").read_text())["facts"]
+    failure = UnitFailure.model_validate(programs["programs"]["failures"]["nginx"])
+    yield from ((path, failure) for path in ("programs.failures[key]", "failing_flows.stopped_services[].failure"))
     for file in sorted(PLAYBOOKS.glob("cases/path/*.yaml")):
         case_facts = yaml.safe_load(file.read_text()).get("facts", {}).get("flow_attempts", {})
         if added_facts := {name: case_facts[name] for name in ("compared", "bottlenecks") if name in case_facts}:

@@ -351,8 +351,9 @@ def _list_failed_queries(proof: _ProvenTrace, reports: Mapping[str, HostReport])
     if flow is None or flow.direction != "outbound" or (question.protocol, question.port) != ("udp", DNS_PORT):
         return
     for finding in reports[proof.origin.host].findings:
-        is_same_server = finding.scope.get(FAILING_QUERIES.get(finding.id, "")) == question.destination
-        if is_same_server and finding.scope.get("netns") == flow.netns:
+        server = str(finding.scope.get(FAILING_QUERIES.get(finding.id, "")))
+        is_local_forwarder = server.startswith("127.")
+        if (server == question.destination or is_local_forwarder) and finding.scope.get("netns") == flow.netns:
             yield _HostFinding(proof.origin.host, finding)
 
 

@@ -35,7 +35,8 @@ UNITS = {"broken_at": EvidenceUnit(label="Fails at"), "observations": EvidenceUn
 
 def question_for_finding(host: str, finding: Finding, *, may_connect: bool) -> PathQuestion | None:
     """The question that follows the connections of a finding. None for other findings, and for explained ones."""
-    if finding.id in FAILING_QUERIES and not finding.explained_by:
+    # A container's query takes another path than the host's, and its loopback is not the host's either.
+    if finding.id in FAILING_QUERIES and not finding.explained_by and not finding.scope.get("netns"):
         return _question_for_dns_query(
             host, str(finding.scope.get(FAILING_QUERIES[finding.id])), may_connect=may_connect
         )

@@ -16,6 +16,7 @@ from bot.probes.flow_route import Defect
 from bot.probes.flow_units import FlowUnitsFacts
 from bot.probes.unit_states import STALE_PID_FILE, UnitState, UnitStatesFacts
 
+_AUTO_RESTART = "auto-restart"
 _DEFAULT_PORTS = {
     "mariadb": 3306, "memcached": 11211, "mongod": 27017, "mysql": 3306, "mysqld": 3306, "named": 53, "bind9": 53,
     "dnsmasq": 53, "unbound": 53, "postfix": 25, "postgresql": 5432, "rabbitmq-server": 5672, "redis": 6379,
@@ -52,18 +53,21 @@ async def find_failed_unit(inspector: HopInspector, hops: Sequence[InspectedHop]
         return [(hop.namespace, Defect(kind=DefectKind.UNIT_STOPPED, target=unit.name, actual=unit.describe_stop()))]
     read = partial(inspector.observer.run_probe, inspector.hosts[hop.namespace.host])
     failures = await read_failures(read, {unit.name: unit.result})
+    failure = failures.get(unit.name, UnitFailure())
+    if unit.detail == _AUTO_RESTART and not failure.persists:
+        return []  # systemd is about to start it, which may succeed
     defect = Defect(
         kind=DefectKind.UNIT_FAILED,
         target=unit.name,
         actual=", ".join(filter(None, (unit.result, unit.last_exit))) or unit.detail,
         detail=sources.get(unit.name, "default"),
-        failure=failures.get(unit.name, UnitFailure()),
+        failure=failure,
     )
     return [(hop.namespace, defect)]
 
 
 def _has_failed(unit: UnitState) -> bool:
-    return (unit.state == "failed" and unit.service_type != "oneshot") or unit.detail == STALE_PID_FILE
+    return (unit.state == "failed" and unit.service_type != "oneshot") or unit.detail in (STALE_PID_FILE, _AUTO_RESTART)
 
 
 def _find_default_port(unit: UnitState) -> int | None:

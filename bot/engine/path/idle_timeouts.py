@@ -6,11 +6,13 @@ from collections.abc import Sequence
 from bot.core.flow.kinds import DefectKind
 from bot.core.flow.reachability import REACHED_OUTCOMES
 from bot.core.path.finding_ids import PathFindingId
+from bot.core.path.question import DEFAULT_ATTEMPTS
 from bot.core.report.report import Role
 from bot.engine.path.hops import InspectedHop
 from bot.engine.path.inspector import HopInspector
 from bot.engine.path.link_defects import LocatedDefect
 from bot.engine.path.variants import read_variant
+from bot.probes._shared.flow_labels import format_endpoint
 from bot.probes.flow_attempts import FlowAttemptsFacts
 from bot.probes.flow_idle import FlowIdleFacts, IdleSocket, StateTable
 from bot.probes.flow_route import Defect
@@ -49,9 +51,16 @@ async def find_idle_timeout(inspector: HopInspector, hops: Sequence[InspectedHop
             # After NAT, an entry can no longer be matched with its socket.
             is_comparable = (hop.step.source, hop.step.flow.to) == (client.step.source, client.step.flow.to)
             known_table = table if is_comparable else table.model_copy(update={"clients": None})
-            if forgotten := compare_with_table(own, known_table, are_failing=are_failing):
+            is_needed = are_failing or _has_every_attempt(known_table, client, attempts)
+            if forgotten := compare_with_table(own, known_table, is_needed=is_needed):
                 return [(hop.namespace, Defect(kind=DefectKind.IDLE_TIMEOUT, forgotten=forgotten))]
     return []
+
+
+def _has_every_attempt(table: StateTable, client: InspectedHop, attempts: FlowAttemptsFacts) -> bool:
+    """Whether this is the only director. With ECMP, another one could have the entries that are missing here."""
+    endpoints = {format_endpoint(client.step.source, attempt.source_port) for attempt in attempts.attempts}
+    return len(endpoints) >= DEFAULT_ATTEMPTS and endpoints <= set(table.clients or ())
 
 
 def _is_director(hop: InspectedHop) -> bool:
@@ -66,11 +75,14 @@ def _list_tables(hop: InspectedHop, facts: FlowIdleFacts, *, are_failing: bool) 
     return [table for table in facts.tables if table.kind == "ipvs" and table.clients and not facts.sloppy_tcp]
 
 
-def compare_with_table(client: FlowIdleFacts, table: StateTable, *, are_failing: bool) -> ForgottenConnections | None:
-    """None unless the table has forgotten some of the client's idle connections."""
+def compare_with_table(client: FlowIdleFacts, table: StateTable, *, is_needed: bool) -> ForgottenConnections | None:
+    """None unless the table has forgotten some of the client's idle connections.
+
+    `is_needed` says that they are failing, or that they can only have passed through this table.
+    """
     known_clients = set(table.clients or ())
     # IPVS cannot forward a connection without its entry, so that proves the loss even if the timeout is now longer.
-    is_proof = table.kind == "ipvs" and table.clients is not None and are_failing
+    is_proof = table.kind == "ipvs" and table.clients is not None and is_needed
     min_idle = MIN_IDLE_SECONDS if is_proof else table.timeout + 1
     sockets = [socket for socket in client.sockets if socket.silent >= min_idle and socket.client not in known_clients]
     if not sockets:

@@ -6,7 +6,7 @@ may_read configuration || exit 0
 before='(listen|port|bind)[a-z_-]*["=: 	]+([^ 	;#]*:)?|(^|[ "=])(-[plb] ?|0[.]0[.]0[.]0:|127[.]0[.]0[.]1:|\[::1?\]:|[*]?:)'
 pattern="($before)$flow_port([^0-9.]|\$)"
 if [ -d /run/systemd/system ]; then
-  services=$(systemctl --no-pager --no-legend --plain --state=failed --type=service,socket list-units) || exit
+  services=$(systemctl --no-pager --no-legend --plain --state=failed,auto-restart --type=service,socket list-units) || exit
 else
   services=$(for script in /etc/init.d/*; do [ ! -x "$script" ] || print_line "${script##*/}"; done)
 fi

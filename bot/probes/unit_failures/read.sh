@@ -21,7 +21,12 @@ test_reason() {
   elif [ "$kind" = address ] && [ "$address" != - ]; then
     case $(ip -o route get "$address" 2>&1) in local*) state=gone ;; *) state=holds ;; esac
   elif [ "$kind" = port ] && [ "$port" != - ]; then
-    case $($unprivileged ss -ltn "sport = :$port" 2>&1) in *LISTEN*) state=holds ;; *Recv-Q*) state=gone ;; esac
+    # Without SO_REUSEADDR, the connections of an earlier process block the port too.
+    case $($unprivileged ss -atn "sport = :$port" 2>&1 | head -n 2) in
+      *LISTEN*) state=holds ;;
+      *":$port "*) ;;
+      *Recv-Q*) state=gone ;;
+    esac
   fi
 }
 

@@ -1,6 +1,8 @@
 about: Its port is taken, so a restart would fail too.
 inventory: {programs: [nginx]}
 facts:
+  units: {}
+  netns: {}
   programs:
     running: []
     failures:

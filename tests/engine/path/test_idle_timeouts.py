@@ -27,7 +27,5 @@ def test_proposed_timeout(case):
     kind, timeout, entries, silent, keepalive, are_failing, expected = CASES[case]
     sockets = [IdleSocket(client=CLIENT, silent=silent, keepalive=keepalive)]
     client = FlowIdleFacts(sockets=sockets, tables=[], keepalive_time=7200, sloppy_tcp=False)
-    result = compare_with_table(
-        client, StateTable(kind=kind, timeout=timeout, clients=entries), are_failing=are_failing
-    )
+    result = compare_with_table(client, StateTable(kind=kind, timeout=timeout, clients=entries), is_needed=are_failing)
     assert (result and result.needed_timeout) == expected
