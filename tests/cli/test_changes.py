@@ -139,6 +139,24 @@ def test_interactive_approve_shows_the_commands_and_prompts(
     assert "me has already approved" in second_result.stdout
 
 
+def test_approve_resumes_an_approved_change_without_a_vote(netdiag: Netdiag, tmp_path: Path) -> None:
+    now = datetime.now(UTC)
+    conditions = make_conditions(now, host=HOST.model_copy(update={"name": "here"}))
+    change = build_change(id="c0ffee03", host="here", now=now, expires=format_timestamp(now + TTL))
+    record = make_pending_record(change, conditions=conditions)
+    decision = approval.approve_change(record, make_slack_account(ALICE), conditions)
+
+    async def store() -> None:
+        async with await Store.open(tmp_path / "state", SystemClock()) as store:
+            await store.create(decision.record, decision.events)
+
+    asyncio.run(store())
+    netdiag("halt", "--reason", "freeze")
+    result = netdiag("approve", "c0ffee03")
+    assert "to resume it: netdiag approve c0ffee03" in result.stdout
+    assert "freeze" in result.stdout
+
+
 @pytest.mark.parametrize(("words", "expected"), [((), True), (("--yes",), True), (("--format", "json"), False)])
 def test_non_interactive_approve_does_not_prompt(
     netdiag: Netdiag, high_risk_change_id: str, words: tuple[str, ...], expected: bool

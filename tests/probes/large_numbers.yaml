@@ -194,7 +194,7 @@
 - {program: '$NF ~ /^net:/ {', input: &link "l 1 0 0 0 Jan 1 00:00 /proc/7/ns/net -> net:[<N>]", output: 7 <N>}
 - {program: '!($2 in seen)', input: "7 <N>\n8 <N+1>\n9 <N>", output: "<N> 7\n<N+1> 8"}
 - {program: 'print "holds", $1, substr', input: "7 3 socket:[<N>]", output: holds 7 <N>}
-- {program: 'RSTART + 7, RLENGTH - 7)', input: 'SYN-SENT owner:7 holders:7 ino:<N> sk:1 <->', output: "7"}
+- {program: 'print substr($0, RSTART + 7, RLENGTH - 7)', input: 'SYN-SENT owner:7 holders:7 ino:<N> sk:1 <->', output: "7"}
 - program: gratuitous ARP
   input: "Jan 1 00:00:00 gw k[7]: A thread timer expired <N> seconds ago"
   output: "from Jan 1 00:00:00 -\nJan 1 00:00:00 - keepalived[7]: A thread timer expired <N> seconds ago"

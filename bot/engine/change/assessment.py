@@ -23,7 +23,14 @@ from bot.core.timestamps import format_timestamp, parse_timestamp
 from bot.core.visit.probe import Probe
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.need import was_dormant
-from bot.engine.change.path_fixes import read_question, read_run_data, retest_path, verify_by_path
+from bot.engine.change.path_fixes import (
+    OLD_FAILURES_NOTE,
+    has_only_old_failures,
+    read_question,
+    read_run_data,
+    retest_path,
+    verify_by_path,
+)
 from bot.engine.change.readiness import NotReady, ReadinessWatch
 from bot.engine.change.symptom import NO_CLIENT, SymptomReader, SymptomState
 from bot.engine.ports import value_kinds
@@ -134,6 +141,8 @@ class Assessment:
         report = await retest_path(self.context, self.record, question)
         if report is None:
             return SymptomState(Effect.UNKNOWN, "the path was not retested")
+        if await has_only_old_failures(self.context, self.record, report):
+            return SymptomState(Effect.NOT_MEASURED, OLD_FAILURES_NOTE)
         effect = _EFFECT_BY_PATH_STATUS.get(report.status, Effect.PERSISTS)
         return SymptomState(effect, describe_path_after_change(report))
 

@@ -32,7 +32,7 @@ from bot.engine.ports.store import StoreUnavailable
 from bot.probes.netns import NetnsFacts
 
 _OLD_CONNECTION_FINDINGS = (PathFindingId.IDLE_TIMEOUT, PathFindingId.OLD_CONNECTIONS_HANG)
-_TIMEOUT_NOTE = (
+OLD_FAILURES_NOTE = (
     "new connections work and have the longer timeout; those that were forgotten earlier stay broken until the client "
     "closes them"
 )
@@ -129,8 +129,8 @@ async def verify_by_path(
         return Effect.RESOLVED, note, None
     if path_report.status is PathStatus.UNKNOWN:
         return Effect.UNKNOWN, note, None
-    if cause and cause.id in _OLD_CONNECTION_FINDINGS and not cause.offers and await _is_timeout_fix(context, record):
-        return Effect.NOT_MEASURED, _TIMEOUT_NOTE, None
+    if await has_only_old_failures(context, record, path_report):
+        return Effect.NOT_MEASURED, OLD_FAILURES_NOTE, None
     if cause is None or cause.fingerprint == record.change.fingerprint:
         return Effect.PERSISTS, note, None
     proposals = await _propose_fixes(context, path_report, actor_of_key(record.asker), record.run)
@@ -141,9 +141,13 @@ async def verify_by_path(
     return effect, note, next_change_id
 
 
-async def _is_timeout_fix(context: ChangeContext, record: ChangeRecord) -> bool:
+async def has_only_old_failures(context: ChangeContext, record: ChangeRecord, report: PathReport) -> bool:
+    """Whether the change raised an idle timeout, and only the connections that the old one has ended are failing."""
     finding = await context.store.get_value(value_kinds.FINDING, record.change.id) or {}
-    return PathFindingId.IDLE_TIMEOUT in (record.change.finding, finding.get("evidence", {}).get("path_finding"))
+    if PathFindingId.IDLE_TIMEOUT not in (record.change.finding, finding.get("evidence", {}).get("path_finding")):
+        return False
+    _, cause = locate_cause(report) or (None, None)
+    return cause is not None and cause.id in _OLD_CONNECTION_FINDINGS and not cause.offers
 
 
 async def _propose_fixes(

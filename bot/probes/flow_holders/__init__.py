@@ -52,7 +52,7 @@ PROBE = Probe(
     script=ENTER_FLOW
     + UNPRIVILEGED
     + ADD_HOLDERS
-    + read_script(__name__, "count.sh", MAX_HOLDERS=8, READ_SOCKETS=EXPECT_SS_HEADER + REMOVE_NAMES),
+    + read_script(__name__, "count.sh", MAX_HOLDERS=8, PREPARE_HOLDER_ROWS=EXPECT_SS_HEADER + REMOVE_NAMES),
     parse=parse,
     facts=FlowHoldersFacts,
     timeout=15.0,

@@ -4,7 +4,7 @@
 prepare_unprivileged
 case $flow_to in *:*) destination="[$flow_to]" ;; *) destination=$flow_to ;; esac
 # shellcheck disable=SC2086 # split into words on purpose
-in_namespace $unprivileged ss -tne dst "$destination" | add_holders | awk "$READ_SOCKETS"'
+in_namespace $unprivileged ss -tne dst "$destination" | add_holders | awk "$PREPARE_HOLDER_ROWS"'
   match($0, / owner:[0-9]+/) {
     pid = substr($0, RSTART + 7, RLENGTH - 7)
     port = $5
