@@ -113,7 +113,7 @@ async def test_a_longer_conntrack_timeout_keeps_new_connections_and_is_not_blame
         net.run("router", FORGET_IDLE)
         assert not await request_after_a_pause(net)
         bots = Bots(net, tmp_path)
-        bots.policy.current = bots.policy.policy().model_copy(update={"tuning_sysctls": True})
+        bots.policy.current = replace(bots.policy.policy(), tuning_sysctls=True)
         record = await bots.apply(only_proposal(await bots.ask()).change)
         assert record.effect is Effect.NOT_MEASURED, (record.reason, record.effect_note)
         recheck = await Assessment(bots.start().change_service, record, [record.change], is_recheck=True).run()
