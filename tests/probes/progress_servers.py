@@ -181,9 +181,10 @@ def wait_for_reply():
     database = socket.create_server(("127.0.0.1", 0))
     connection = socket.create_connection(database.getsockname())
     session = database.accept()[0]
+    kept.append(subprocess.Popen(["cat"], stdin=session, stdout=subprocess.DEVNULL))
+    session.close()
     time.sleep(0.1)
     connection.send(b"query")
-    session.recv(100)
     connection.recv(100)
 
 

@@ -5,6 +5,7 @@
 fallbacks:
   "all_conntrack conntrack": /proc/net/nf_conntrack is read instead
   "flow_conntrack conntrack": /proc/net/nf_conntrack is read instead
+  "flow_idle conntrack": /proc/net/nf_conntrack is read instead
   "flow_seen conntrack": /proc/net/nf_conntrack is read instead
   "* ip*tables-nft-save": nft lists the same tables
   "all_[cqs]* find": ls lists the descriptors instead

@@ -225,7 +225,7 @@ _HEX_ADDRESS_PATTERNS = (
     (re.compile(r"^gateway [0-9A-F]{8} "), re.compile(r"(?<=^gateway )[0-9A-F]{8}"), True),
     (re.compile(r"/net/(?:if_inet6|ipv6_route|igmp6):|^gateway "), re.compile(r"\b[0-9a-f]{32}\b"), False),
     (
-        re.compile(r"/net/ip_vs:|^(?:conn|connect|lasts|stuck|balanced|server|service) "),
+        re.compile(r"/net/ip_vs:|^(?:conn|connect|lasts|stuck|balanced|ipvs|server|service) "),
         re.compile(r"\b[0-9A-F]{8}(?=[: ][0-9A-F]{4}\b)"),
         False,
     ),

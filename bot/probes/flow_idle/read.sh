@@ -3,7 +3,7 @@
 
 # Prints "NAME VALUE" for a sysctl that exists.
 # Arguments: name, path below /proc/sys/net.
-print_sysctl() { in_namespace cat "/proc/sys/net/$2" 2>/dev/null | sed "s/^/$1 /"; }
+print_sysctl() { ! in_namespace test -e "/proc/sys/net/$2" || print_line "$1 $(in_namespace cat "/proc/sys/net/$2")"; }
 
 if [ -z "$flow_source" ]; then
   prepare_unprivileged

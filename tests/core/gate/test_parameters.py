@@ -14,7 +14,7 @@ from bot.core.hosts.host import Host
 from bot.core.path.flow import Flow, bind_flow, join_known_addresses
 from bot.core.path.question import MAX_ATTEMPTS, parse_question, reachable_address
 from bot.core.visit.probe import Probe
-from bot.core.visit.program import list_parameters
+from bot.core.visit.program import extend_timeouts, list_parameters
 from bot.engine.show.topic import Selection
 from bot.engine.show.topics import TOPICS
 from bot.probes import (
@@ -29,6 +29,7 @@ from bot.probes import (
     sysctl_keys,
     sysctl_net,
     unit_details,
+    unit_failures,
 )
 from bot.probes._listings import sysctls
 from bot.probes._private import tail as private_tail
@@ -94,6 +95,8 @@ def list_probes() -> Iterator[Probe]:
         ["host -t 10.0.0.1:80 10.0.0.2:0", "12 --sctp-service [fd00::1]:80 [::ffff:10.0.0.2]:80", "host -t a b", "-x"]
     )
     yield rp_filter_senders.watch_namespace("4026531840")
+    yield from extend_timeouts([flow_route.PROBE], 10)
+    yield unit_failures.build_failures_probe(["a@b\\x2d:1.service", "nginx", "-H", "a b", "*", "../x"])
     yield unit_details.build_units_probe([])
     yield unit_details.build_units_probe(["a@b\\x2d:1.service", "nginx", "-H", "a b", "*", "../x"])
 
@@ -126,6 +129,8 @@ def test_every_probe_parameter_and_its_source_module_are_covered_by_tests() -> N
     assert sources == {
         "rp_filter_senders",
         "client_traffic",
+        "program",
+        "unit_failures",
         "flow",
         "expected_paths",
         "flow_attempts",
