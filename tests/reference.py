@@ -14,7 +14,7 @@ from rich.text import Text
 from typer.core import TyperGroup
 
 from bot import actions
-from bot.adapters.slack.command_table import COMMANDS
+from bot.adapters.slack.language.command_table import COMMANDS
 from bot.cli import cli, commands
 from bot.core.change.action_help import ParameterHelp, describe_action
 from bot.core.change.approval import TRANSITIONS

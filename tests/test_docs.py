@@ -21,7 +21,7 @@ from bot.adapters.files.on_call import read_on_call
 from bot.adapters.files.playbooks.layout import list_pack_files
 from bot.adapters.files.playbooks.load import load_playbooks
 from bot.adapters.files.policy import load_policy, read_policy
-from bot.adapters.slack import parser as words
+from bot.adapters.slack.language import parser as words
 from bot.cli import cli, commands
 from bot.cli.operate.manual import manual
 from bot.core.change.approval import REFUSAL_EVENTS, TRANSITIONS

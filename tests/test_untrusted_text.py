@@ -26,7 +26,7 @@ from typer.main import get_command
 from typer.testing import CliRunner
 
 from bot.actions._common import check_same_process
-from bot.actions.process_terminate import READ_STATE
+from bot.actions.services.process_terminate import READ_STATE
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.http import Metrics
 from bot.adapters.slack.views.evidence import EvidenceOrigin, full_report_text, host_messages

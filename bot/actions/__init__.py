@@ -1,9 +1,13 @@
-"""Lists the actions: one per module, named after it (`sysctl_set.py` defines `sysctl.set`), and those of plugins."""
+"""Lists the built-in actions and those of plugins.
+
+Packages group the actions by subject. Each public module defines one, and is named after it: `sysctl/sysctl_set.py`
+defines `sysctl.set`.
+"""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from importlib import import_module
-from pkgutil import iter_modules
+from pkgutil import walk_packages
 from types import MappingProxyType
 from typing import Any
 
@@ -32,16 +36,15 @@ def list_shadowed() -> Sequence[str]:
 
 def _load_builtin() -> Mapping[str, Action[Any]]:
     actions: dict[str, Action[Any]] = {}
-    for module in sorted(iter_modules(__path__), key=lambda m: m.name):
-        if module.name.startswith("_"):
+    for module in walk_packages(__path__, f"{__name__}."):
+        file_name = module.name.rpartition(".")[2]
+        if module.ispkg or file_name.startswith("_"):
             continue
-        action = import_module(f"{__name__}.{module.name}").ACTION
-        if action.name.replace(".", "_") != module.name:
-            raise ValueError(
-                f"actions/{module.name}.py defines the action {action.name!r}: rename one to match the other"
-            )
+        action = import_module(module.name).ACTION
+        if action.name.replace(".", "_") != file_name:
+            raise ValueError(f"{module.name} defines the action {action.name!r}: rename one to match the other")
         actions[action.name] = action
-    return actions
+    return dict(sorted(actions.items()))
 
 
 def _load_plugins() -> tuple[Mapping[str, Action[Any]], Sequence[str]]:

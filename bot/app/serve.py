@@ -11,7 +11,7 @@ from bot.adapters.files.alerts import FileAlerts
 from bot.adapters.http.health import ReadinessCheck
 from bot.adapters.slack import Catalog, SlackFront, SlackTuning, create_slack_clients
 from bot.adapters.slack.app import SlackServices
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.language import Command, CommandWord
 from bot.adapters.slack.outbound.on_call import SlackUsergroups
 from bot.adapters.slack.outbound.unwritable_channels import ChannelUse, UnwritableChannels
 from bot.app.bot_name import hold_bot_name

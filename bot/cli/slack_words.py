@@ -2,10 +2,7 @@
 
 from collections.abc import Sequence
 
-from bot.adapters.slack.command import Command
-from bot.adapters.slack.grammar.confirmation import UnconfirmedChange
-from bot.adapters.slack.parser import parse_exact_command
-from bot.adapters.slack.typed_names import quote_word
+from bot.adapters.slack.language import Command, UnconfirmedChange, parse_exact_command, quote_word
 from bot.adapters.slack.views.answers import Catalog
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Inventory

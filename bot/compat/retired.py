@@ -18,8 +18,8 @@ import asyncssh
 from pydantic import AfterValidator, BaseModel
 from rich.text import Text
 
-from bot.actions import _sysctl_text
 from bot.actions._ssh_protection import PROTECTED_PROCESSES
+from bot.actions.sysctl import _text
 from bot.adapters.files.inventory.ansible import read_ansible
 from bot.adapters.files.inventory.ansible_data import parse_json
 from bot.adapters.files.inventory.ansible_groups import AnsibleTree, ReportError
@@ -117,7 +117,7 @@ class Choice:
     impact: str = "no traffic is interrupted"
 
 
-def _list_choices(key: str, values: Mapping[str, _sysctl_text.ValueText]) -> dict[str, Choice]:
+def _list_choices(key: str, values: Mapping[str, _text.ValueText]) -> dict[str, Choice]:
     name = key.rpartition(".")[2]
     return {
         value: Choice(
@@ -127,14 +127,14 @@ def _list_choices(key: str, values: Mapping[str, _sysctl_text.ValueText]) -> dic
     }
 
 
-LIMITS = tuple(Limit(key, key.rpartition(".")[2], does) for key, does in _sysctl_text.NUMBER_EFFECTS.items())
+LIMITS = tuple(Limit(key, key.rpartition(".")[2], does) for key, does in _text.NUMBER_EFFECTS.items())
 MAX_COMMANDS = 3
 MAX_EVIDENCE = 6
-CHOICES = tuple((key, _list_choices(key, values)) for key, values in _sysctl_text.VALUE_TEXTS.items())
+CHOICES = tuple((key, _list_choices(key, values)) for key, values in _text.VALUE_TEXTS.items())
 
 
 def find_choices(key: str) -> dict[str, Choice]:
-    return _list_choices(key, _sysctl_text.find_value_texts(key))
+    return _list_choices(key, _text.find_value_texts(key))
 
 
 # The batch compiler. Its callers evaluate whatever it leaves undecided, which is now everything.

@@ -6,7 +6,7 @@ from typing import Any
 
 
 def _is_plain_word(self: Any, word: str) -> bool:
-    typed_names = import_module("bot.adapters.slack.typed_names")
+    typed_names = import_module("bot.adapters.slack.language.typed_names")
     typed = typed_names.clean_word(word)
     if typed_names.looks_like_host(typed):
         return False
@@ -54,7 +54,7 @@ _METHODS: tuple[tuple[str, str, str, object], ...] = (
     ("bot.adapters.slack.inbound.queries", "QueryCommands", "answer", _answer_query),
     ("bot.adapters.slack.inbound.queries", "QueryCommands", "refuse_guest", _refuse_guest),
     ("bot.adapters.slack.inbound.sweep_commands", "SlackSweepCommands", "execute", _execute),
-    ("bot.adapters.slack.typed_names", "TypedNames", "is_plain_word", _is_plain_word),
+    ("bot.adapters.slack.language.typed_names", "TypedNames", "is_plain_word", _is_plain_word),
     ("bot.adapters.ssh.credentials", "Credentials", "for_host", _for_host),
     ("bot.core.cel.code_writer", "CodeWriter", "has_loop", _has_loop),
     ("bot.core.cel.expression", "VariableTypes", "from_schema", staticmethod(_from_schema)),

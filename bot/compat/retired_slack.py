@@ -4,16 +4,16 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, fields
 from typing import Any
 
-from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.command_spec import Access, JobKind
-from bot.adapters.slack.command_table import COMMANDS, inbox_kind
-from bot.adapters.slack.grammar.change_syntax import parse_typed_change
 from bot.adapters.slack.inbound.dispatch import CommandHandlers
 from bot.adapters.slack.inbound.inbox import Job
 from bot.adapters.slack.inbound.request import CommandRequest
+from bot.adapters.slack.language.command import Command, CommandWord
+from bot.adapters.slack.language.command_spec import Access, JobKind
+from bot.adapters.slack.language.command_table import COMMANDS, inbox_kind
+from bot.adapters.slack.language.grammar.change_syntax import parse_typed_change
+from bot.adapters.slack.language.typed_changes import TypedChange
+from bot.adapters.slack.language.typed_names import TypedNames
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, to_body
-from bot.adapters.slack.typed_changes import TypedChange
-from bot.adapters.slack.typed_names import TypedNames
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import LINE_MAX, Element, Message, context_block, text_run
 from bot.adapters.slack.views.digest import digest_footer, digest_verdict, split_digest

@@ -10,9 +10,12 @@ from typing import Any
 
 import pytest
 
-from bot.actions import _ipvs_released, _sysctl_persist, ipvs_prune, module_load, process_realtime
+from bot.actions import module_load
 from bot.actions._common import format_owner
-from bot.actions._sysctl_reset import describe_reset
+from bot.actions.ipvs import _released, ipvs_prune
+from bot.actions.services import process_realtime
+from bot.actions.sysctl import _persist
+from bot.actions.sysctl._reset import describe_reset
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan, Undo
 from bot.core.change.host_program import collapse_blanks
@@ -184,8 +187,8 @@ echo "  -> 10.0.2.2:80  Masq 1 $ACTIVE 0"
 @pytest.mark.parametrize(
     ("script", "server", "active", "says"),
     [
-        (_ipvs_released.WAIT_FOR_DRAIN, "10.0.2.2:80", "0", ""),
-        (_ipvs_released.WAIT_FOR_DRAIN, "10.0.2.2:80", "3", "3 connections are still active"),
+        (_released.WAIT_FOR_DRAIN, "10.0.2.2:80", "0", ""),
+        (_released.WAIT_FOR_DRAIN, "10.0.2.2:80", "3", "3 connections are still active"),
         (ipvs_prune.WATCH_ABSENCE, "10.0.2.9:80", "0", ""),
         (ipvs_prune.WATCH_ABSENCE, "10.0.2.2:80", "0", "back into service"),
     ],
@@ -223,7 +226,7 @@ TCP 14:58  ESTABLISHED 10.0.1.2:40001     10.9.0.1:6379      10.0.3.2:80
 def test_the_drain_of_a_silent_server_waits_only_for_established_connections(
     shell: list[str], table: str, server: str, error: str
 ) -> None:
-    script = "ipvsadm() { cat; }; " + _ipvs_released.WAIT_FOR_ESTABLISHED
+    script = "ipvsadm() { cat; }; " + _released.WAIT_FOR_ESTABLISHED
     argv = [*shell, "-c", script, "sh", "-t", "10.9.0.1:6379", server, "0"]
     result = subprocess.run(argv, input=table, capture_output=True, text=True, timeout=30, check=False)
     assert result.returncode == (1 if error else 0)
@@ -295,9 +298,9 @@ def test_persist_scripts_do_not_touch_a_file_written_by_someone_else(
 
     if before is not None:
         file.write_text(f"{before}\n")
-    assert run(_sysctl_persist.WRITE_FILE) == (int(written != "a = 8"), written)
-    assert run(_sysctl_persist.REMOVE_FILE) == (0, removed)
-    assert run(_sysctl_persist.REMOVE_FILE) == (0, removed)
+    assert run(_persist.WRITE_FILE) == (int(written != "a = 8"), written)
+    assert run(_persist.REMOVE_FILE) == (0, removed)
+    assert run(_persist.REMOVE_FILE) == (0, removed)
 
 
 CASES_WITH_ROLLBACK = list_cases_with("inverse")

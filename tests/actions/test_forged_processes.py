@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.actions.container_restart import READ_STATE
+from bot.actions.services.container_restart import READ_STATE
 from tests.shells import EACH_SHELL_NAME, SHELLS
 
 

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from bot.actions._ipvs_rollback import ROLLBACK_REVIEW
-from bot.actions.ipvs_prune import IpvsPrune
+from bot.actions.ipvs._rollback import ROLLBACK_REVIEW
+from bot.actions.ipvs.ipvs_prune import IpvsPrune
 from bot.core.change.action import Refused
 from bot.core.change.change import Change, Plan
 from bot.core.visit.snapshot import Snapshot

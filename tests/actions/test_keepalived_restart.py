@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.actions._service import ServiceParams
+from bot.actions.services._service import ServiceParams
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.change.config_test import TEST_CONFIG_COMMAND

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.actions.ipvs_prune import IpvsPrune, evaluate_watch
+from bot.actions.ipvs.ipvs_prune import IpvsPrune, evaluate_watch
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.ipvs.facts import IpvsFacts, RealServer, Table

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.actions._qdisc_flush import READ_BACKLOG, RECREATE_TBF, REPLACE_HTB_QUEUES, RUN_TC, plan_flushes
+from bot.actions.links._qdisc_flush import READ_BACKLOG, RECREATE_TBF, REPLACE_HTB_QUEUES, RUN_TC, plan_flushes
 from bot.probes.qdisc import Qdisc
 from tests.support.action_cases import make_blank_facts
 from tests.support.shell_code import run_shell

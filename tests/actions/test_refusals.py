@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from bot.actions._sysctl_validation import validate_offered_setting
+from bot.actions.sysctl._validation import validate_offered_setting
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from tests.support.action_cases import CATALOG, make_snapshot, read_case

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from importlib import import_module
 from pathlib import Path
-from pkgutil import iter_modules
+from pkgutil import walk_packages
 
 from bot import actions
 from bot.actions import module_load
-from bot.actions._engine_restart import RESTART_SCRIPTS
+from bot.actions.services._engine_restart import RESTART_SCRIPTS
 from bot.core.change.change import Argv, Plan
 from bot.core.change.command import strip_nsenter
 from tests import snapshots
@@ -19,7 +19,7 @@ SCRIPT_NAMES = {
     **{script: f"RESTART_{engine.upper()}" for engine, script in RESTART_SCRIPTS.items()},
     **{
         value: name
-        for module in iter_modules(actions.__path__, "bot.actions.")
+        for module in walk_packages(actions.__path__, "bot.actions.")
         for name, value in vars(import_module(module.name)).items()
         if isinstance(value, str)
     },

@@ -5,17 +5,17 @@ from pathlib import Path
 
 import pytest
 
-from bot.actions._engine_restart import RESTART_SCRIPTS
-from bot.actions._link_stack import RESTORE_STACKED
-from bot.actions._route import READ_ROUTE
-from bot.actions._rule import COUNT_RULES
 from bot.actions._ssh_protection import READ_LOGIN_SERVER
-from bot.actions.ipvs_prune import WATCH_ABSENCE
-from bot.actions.link_set import READ_LINK
-from bot.actions.process_terminate import READ_STATE, TERMINATE, TERMINATE_OR_KILL
-from bot.actions.qdisc_reset import CHANGE_AND_RESTORE, FIND_QDISCS, READ_ROOT_QDISC
-from bot.actions.service_restart import WATCH_SERVICE
-from bot.actions.sockets_kill import KILL, READ_SURVIVORS
+from bot.actions.connections.sockets_kill import KILL, READ_SURVIVORS
+from bot.actions.ipvs.ipvs_prune import WATCH_ABSENCE
+from bot.actions.links._link_stack import RESTORE_STACKED
+from bot.actions.links.link_set import READ_LINK
+from bot.actions.links.qdisc_reset import CHANGE_AND_RESTORE, FIND_QDISCS, READ_ROOT_QDISC
+from bot.actions.routing._route import READ_ROUTE
+from bot.actions.routing._rule import COUNT_RULES
+from bot.actions.services._engine_restart import RESTART_SCRIPTS
+from bot.actions.services.process_terminate import READ_STATE, TERMINATE, TERMINATE_OR_KILL
+from bot.actions.services.service_restart import WATCH_SERVICE
 from bot.probes.ipvs_servers import READ_OPTIONS
 from tests.support.shell_code import define_tool, run_shell
 

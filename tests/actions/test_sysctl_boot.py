@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.actions._sysctl_boot import find_module_to_load
-from bot.actions.sysctl_set import ACTION, SysctlSet
+from bot.actions.sysctl._boot import find_module_to_load
+from bot.actions.sysctl.sysctl_set import ACTION, SysctlSet
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.visit.probe import Reading

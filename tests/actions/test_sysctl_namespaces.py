@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.actions._sysctl_namespaces import describe_other_values
+from bot.actions.sysctl._namespaces import describe_other_values
 from bot.core.visit.probe import Unknown
 from bot.probes._listings.sysctls import NamespaceSysctls, SysctlListing
 from bot.probes.sysctl_net import SysctlFacts

@@ -4,7 +4,7 @@ import shlex
 
 import pytest
 
-from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.language.parser import parse_command
 from bot.cli.slack_words import parse_arguments
 from bot.core.change import approval
 from bot.core.change.shorthands import SHORTHANDS

@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import create_async_engine
 
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.language.command import Command, CommandWord
 from bot.app import SystemClock
 from bot.core.diagnosis.checks import PlainFacts
 from bot.core.people import AccountStatus, Actor

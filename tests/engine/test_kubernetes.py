@@ -12,7 +12,7 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
-from bot.actions.ipvs_prune import IpvsPrune, evaluate_watch
+from bot.actions.ipvs.ipvs_prune import IpvsPrune, evaluate_watch
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.kubernetes import KubernetesClient
 from bot.core.diagnosis.diagnosis import diagnose_snapshot

@@ -217,7 +217,7 @@ async def network(ipvs_lab):
 @pytest.mark.needs("fleet:ipvs")
 @pytest.mark.parametrize("seed", SEEDS)
 async def test_no_change_breaks_the_service_and_every_rollback_works(network, seed, tmp_path, monkeypatch):
-    monkeypatch.setattr("bot.actions.ipvs_prune.UNCHANGED_SECONDS", 0)
+    monkeypatch.setattr("bot.actions.ipvs.ipvs_prune.UNCHANGED_SECONDS", 0)
     async with open_session(network, tmp_path) as netdiag:
         scenario = Scenario(network, netdiag, random.Random(seed))
         try:

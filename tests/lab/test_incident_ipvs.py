@@ -107,7 +107,7 @@ async def test_connections_are_balanced_across_two_real_servers(ipvs_lab: Fleet)
 async def test_stale_real_server_is_removed_without_breaking_connections(
     ipvs_lab: Fleet, netdiag: LabSession, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.actions.ipvs_prune.UNCHANGED_SECONDS", 5)
+    monkeypatch.setattr("bot.actions.ipvs.ipvs_prune.UNCHANGED_SECONDS", 5)
     stale_server = ipvs_lab.fill("@BACK@.223:8000")
     service = ipvs_lab.fill("@NET@.220:6379/tcp")
     servers_before = await read_real_servers(ipvs_lab, 6379)

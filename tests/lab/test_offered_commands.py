@@ -8,8 +8,8 @@ import pytest
 import pytest_asyncio
 import yaml
 
-from bot.adapters.slack.command import CommandWord
-from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.language.command import CommandWord
+from bot.adapters.slack.language.parser import parse_command
 from bot.core.path.question import parse_question
 from bot.core.people import AccountStatus
 from bot.core.report.report import Finding, Report, Severity

@@ -161,7 +161,7 @@ async def network(ipvs_lab: Fleet) -> Fleet:
 
 @pytest_asyncio.fixture(loop_scope="module")
 async def director(network: Fleet, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Director]:
-    monkeypatch.setattr("bot.actions.ipvs_prune.UNCHANGED_SECONDS", 0)
+    monkeypatch.setattr("bot.actions.ipvs.ipvs_prune.UNCHANGED_SECONDS", 0)
     async with open_session(network, tmp_path) as session:
         yield Director(network, session)
     await remove_services(network)

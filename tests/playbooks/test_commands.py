@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from bot.adapters.slack.command import CommandWord
-from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.language.command import CommandWord
+from bot.adapters.slack.language.parser import parse_command
 from bot.core.path.question import parse_question
 from bot.core.playbook.template import split_template
 from bot.core.report.read_command import ReadCommand

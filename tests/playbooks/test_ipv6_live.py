@@ -15,7 +15,7 @@ from threading import Thread
 
 import pytest
 
-from bot.actions import flow_delete
+from bot.actions.connections import flow_delete
 from bot.core.change.change import Plan
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.report.report import Finding

@@ -11,7 +11,7 @@ from typing import Any
 
 from bot.actions import catalog as actions_of_netdiag
 from bot.adapters.slack import Catalog, SlackFront, SlackTuning, create_slack_clients
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.language.command import Command, CommandWord
 from bot.adapters.slack.outbound.call_queue import CallQueue
 from bot.adapters.slack.views.card_progress import WORDINGS
 from bot.core.change.action_help import describe_action

@@ -6,8 +6,8 @@ from typing import Any
 
 import yaml
 
-from bot.actions._sysctl_persist import BOOT_MODULES
-from bot.actions._sysctl_reset import DROP_IN_PATH
+from bot.actions.sysctl._persist import BOOT_MODULES
+from bot.actions.sysctl._reset import DROP_IN_PATH
 from bot.core.change.applied_state import HOST_NAMESPACE
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.state_index import find_namespace

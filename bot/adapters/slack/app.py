@@ -10,7 +10,6 @@ import structlog
 from slack_bolt.app.async_app import AsyncApp
 from slack_bolt.authorization import AuthorizeResult
 
-from bot.adapters.slack.command_spec import JobKind
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound.change_commands import ChangeCommands
 from bot.adapters.slack.inbound.change_requests import ChangeRequestCommands
@@ -27,6 +26,7 @@ from bot.adapters.slack.inbound.requesters import EXTERNAL_USER_TEXT, RequesterC
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
 from bot.adapters.slack.inbound.timeline import ReadTimeline, TimelineCommand
 from bot.adapters.slack.inbound.waiting import report_queued_jobs
+from bot.adapters.slack.language import JobKind
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
 from bot.adapters.slack.outbound.audit_anchor import AuditAnchor, ReadCheckpoint

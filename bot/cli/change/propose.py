@@ -69,7 +69,7 @@ def propose(
 
 
 def _expand_key(word: str) -> str:
-    from bot.adapters.slack.typed_changes import find_sysctl_key  # noqa: PLC0415 - not needed for --help
+    from bot.adapters.slack.language import find_sysctl_key  # noqa: PLC0415 - not needed for --help
 
     name, equals, value = word.partition("=")
     return f"{find_sysctl_key(name) or name}={value}" if equals else word

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
-from bot.actions._sysctl_boot import Source, find_boot_source, find_reload_source
+from bot.actions.sysctl._boot import Source, find_boot_source, find_reload_source
 from bot.core.cel.sysctl_defaults import find_default
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.identity import IdentityFacts

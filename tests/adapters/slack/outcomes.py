@@ -7,11 +7,11 @@ import argparse
 from collections.abc import Sequence
 from pathlib import Path
 
-from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
-from bot.adapters.slack.command_table import find_spec
-from bot.adapters.slack.grammar.confirmation import UnconfirmedChange
-from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
+from bot.adapters.slack.language.command import Command, CommandWord, is_complete_change_request
+from bot.adapters.slack.language.command_table import find_spec
+from bot.adapters.slack.language.grammar.confirmation import UnconfirmedChange
+from bot.adapters.slack.language.parser import parse_command
+from bot.adapters.slack.language.typed_names import AmbiguousCommand, ThreadSubject
 from bot.core.errors import RequestError
 from tests.playbooks import single_file
 

@@ -11,8 +11,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from rfc8785 import CanonicalizationError
 
-from bot.actions._sysctl_text import SOMAXCONN
-from bot.actions.sysctl_set import UNTIL_RESTART
+from bot.actions.sysctl._text import SOMAXCONN
+from bot.actions.sysctl.sysctl_set import UNTIL_RESTART
 from bot.adapters.slack.outbound.change_cards import final_state_message
 from bot.adapters.slack.views.blocks import NOTIFICATION_MAX, Message
 from bot.adapters.slack.views.card_context import CardContext

@@ -7,7 +7,7 @@ from itertools import product
 import pytest
 
 from bot.adapters.slack import Catalog
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.language.command import Command, CommandWord
 from bot.adapters.slack.views.change_summary import build_change_summary
 from bot.adapters.slack.views.forms import change_request as form
 from bot.adapters.slack.views.forms.run import RunFormOrigin

@@ -8,12 +8,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.command_table import BY_NAME, COMMANDS
-from bot.adapters.slack.grammar.control_syntax import parse_pause
 from bot.adapters.slack.inbound.references import remove_mention, resolve_references
-from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
+from bot.adapters.slack.language.command import Command, CommandWord
+from bot.adapters.slack.language.command_table import BY_NAME, COMMANDS
+from bot.adapters.slack.language.grammar.control_syntax import parse_pause
+from bot.adapters.slack.language.parser import parse_command
+from bot.adapters.slack.language.typed_names import AmbiguousCommand, ThreadSubject
 from bot.core.errors import RequestError
 from bot.core.faults.silence import parse_silence
 from tests import phrases

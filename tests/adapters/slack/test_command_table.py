@@ -9,11 +9,11 @@ import pytest
 import pytest_asyncio
 import yaml
 
-from bot.adapters.slack.command import Command
-from bot.adapters.slack.command_spec import Access, CommandSpec
-from bot.adapters.slack.command_table import COMMANDS, find_spec
-from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS
+from bot.adapters.slack.language.command import Command
+from bot.adapters.slack.language.command_spec import Access, CommandSpec
+from bot.adapters.slack.language.command_table import COMMANDS, find_spec
+from bot.adapters.slack.language.parser import parse_command
+from bot.adapters.slack.language.phrasing.help_topics import HELP_TOPICS
 from netdiag_demo.slack import LocalSlack
 from tests.adapters.slack import outcomes
 from tests.adapters.slack.whole_bot import find_answer, run_whole_bot

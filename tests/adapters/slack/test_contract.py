@@ -8,7 +8,7 @@ import pytest
 import yaml
 from jsonschema import Draft7Validator
 
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.language.command import Command, CommandWord
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.call_queue import CALLS_PER_MINUTE
 from bot.adapters.slack.session import SCOPES, clean_environment

@@ -5,9 +5,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.inbound.diff import answer_diff
-from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.language.command import Command, CommandWord
+from bot.adapters.slack.language.parser import parse_command
 from bot.core.people import Actor
 from bot.core.trends.config_changes import ConfigChange, ConfigDiff
 from tests.fakes.hostile_text import join_runs

@@ -4,11 +4,11 @@ import asyncio
 
 import pytest
 
-from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.inbound import accept
 from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT
-from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.typed_names import ThreadSubject
+from bot.adapters.slack.language.command import Command, CommandWord
+from bot.adapters.slack.language.parser import parse_command
+from bot.adapters.slack.language.typed_names import ThreadSubject
 from bot.core.errors import RequestError
 from tests.adapters.slack.digests import message_text
 from tests.adapters.slack.fake_slack import FakeSilences, host

@@ -7,15 +7,15 @@ from pathlib import Path
 
 import pytest
 
-from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.command_table import BY_NAME, COMMANDS, find_spec
-from bot.adapters.slack.grammar.confirmation import UnconfirmedChange
-from bot.adapters.slack.grammar.paraphrases import PARAPHRASES
-from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.phrasing import vocabulary
-from bot.adapters.slack.phrasing.patterns import list_keywords
-from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
-from bot.adapters.slack.typed_text import unquote_reason
+from bot.adapters.slack.language.command import Command, CommandWord
+from bot.adapters.slack.language.command_table import BY_NAME, COMMANDS, find_spec
+from bot.adapters.slack.language.grammar.confirmation import UnconfirmedChange
+from bot.adapters.slack.language.grammar.paraphrases import PARAPHRASES
+from bot.adapters.slack.language.parser import parse_command
+from bot.adapters.slack.language.phrasing import vocabulary
+from bot.adapters.slack.language.phrasing.patterns import list_keywords
+from bot.adapters.slack.language.typed_names import AmbiguousCommand, ThreadSubject
+from bot.adapters.slack.language.typed_text import unquote_reason
 from bot.adapters.slack.views.answers import help_message
 from bot.core.errors import RequestError
 from bot.core.faults.silence import parse_expected, parse_silence

@@ -2,8 +2,8 @@
 
 import pytest
 
-from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.language.command import Command, CommandWord
+from bot.adapters.slack.language.parser import parse_command
 
 
 @pytest.mark.parametrize(

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
-from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.inbound.inbox import Inbox
+from bot.adapters.slack.language.command import Command, CommandWord
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, from_body, to_body
 from bot.app import App
 from bot.core.errors import RequestError

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
+from bot.adapters.slack.language.parser import parse_command
 from bot.adapters.slack.outbound.sweep_messages import SlackSweepMessages
-from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.receipts import RunThread
 from bot.adapters.slack.views.change_card import RUN_AGAIN
 from bot.core.change.approval import Effect

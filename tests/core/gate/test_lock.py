@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.actions.container_restart import WAIT_FOR_START
+from bot.actions.services.container_restart import WAIT_FOR_START
 from bot.adapters.ssh import installer
 from bot.core.change import host_response
 from bot.core.change.change import Change, HostCheck

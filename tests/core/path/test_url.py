@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.language.parser import parse_command
 from bot.core.assistant.questions import AskPath
 from bot.core.errors import RequestError
 from bot.core.path.question import parse_question

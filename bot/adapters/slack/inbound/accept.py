@@ -7,9 +7,9 @@ from typing import Any
 
 import structlog
 
-from bot.adapters.slack.command import CommandWord
 from bot.adapters.slack.inbound.clicks import Click
 from bot.adapters.slack.inbound.inbox import BUSY_TEXT, STORE_DOWN_TEXT, Inbox, InboxFull, Job
+from bot.adapters.slack.language import CommandWord
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import from_body, send_answer
 from bot.adapters.slack.views.answers import short_answer

@@ -1,8 +1,6 @@
 """Refuses the commands that are for members only. The engine enforces the higher access levels."""
 
-from bot.adapters.slack.command import Command
-from bot.adapters.slack.command_spec import Access
-from bot.adapters.slack.command_table import find_spec
+from bot.adapters.slack.language import Access, Command, find_spec
 from bot.adapters.slack.outbound.users import SlackDirectory
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import Message

@@ -5,8 +5,8 @@ from dataclasses import dataclass
 
 import structlog
 
-from bot.adapters.slack.command import Command
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
+from bot.adapters.slack.language import Command
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.reply_to import RequestOrigin

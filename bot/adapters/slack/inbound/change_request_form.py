@@ -7,16 +7,20 @@ from typing import Any
 import structlog
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
-from bot.adapters.slack.command_table import BY_NAME
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound import clicks
 from bot.adapters.slack.inbound.accept import start_job, try_accept_job
 from bot.adapters.slack.inbound.inbox import Ack, Body, Job
 from bot.adapters.slack.inbound.modals import ERROR_MAX, FormHandlers, read_response_url, submitting_user
+from bot.adapters.slack.language import (
+    BY_NAME,
+    Command,
+    CommandWord,
+    is_complete_change_request,
+    parse_command,
+    unquote_reason,
+)
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
-from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.typed_text import unquote_reason
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.change_card import OPEN_CHANGE_FORM
 from bot.adapters.slack.views.forms import change_request as form

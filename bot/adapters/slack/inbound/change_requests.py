@@ -7,10 +7,10 @@ from typing import Any
 
 import structlog
 
-from bot.adapters.slack.command import Command, is_complete_change_request
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound.inbox import Job
 from bot.adapters.slack.inbound.waiting import HOST_DELAY, report_wait
+from bot.adapters.slack.language import Command, is_complete_change_request
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.reply_to import (

@@ -7,11 +7,11 @@ from dataclasses import asdict, replace
 
 import structlog
 
-from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.errors import CALL_ERRORS, TOKEN_REFUSED, error_code
 from bot.adapters.slack.inbound.active_runs import ActiveRuns, RunCancelled
 from bot.adapters.slack.inbound.inbox import Job
 from bot.adapters.slack.inbound.private_reads import PrivateReads
+from bot.adapters.slack.language import Command, CommandWord
 from bot.adapters.slack.outbound.api import PostedMessage, SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.change_cards import ChangeCards

@@ -2,7 +2,7 @@
 
 from collections.abc import Awaitable, Callable
 
-from bot.adapters.slack.command import Command
+from bot.adapters.slack.language import Command
 from bot.adapters.slack.views.answers import MAX_ROWS, short_answer
 from bot.adapters.slack.views.blocks import Message
 from bot.core.errors import NetdiagError

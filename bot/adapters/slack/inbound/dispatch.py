@@ -6,7 +6,6 @@ from typing import assert_never
 
 import structlog
 
-from bot.adapters.slack.command import CommandWord
 from bot.adapters.slack.inbound.change_commands import ChangeCommands
 from bot.adapters.slack.inbound.change_requests import ChangeRequestCommands
 from bot.adapters.slack.inbound.diagnose import DiagnosisCommands
@@ -17,6 +16,7 @@ from bot.adapters.slack.inbound.request import CommandRequest
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
 from bot.adapters.slack.inbound.thread_subject import answer_with_evidence
 from bot.adapters.slack.inbound.timeline import TimelineCommand
+from bot.adapters.slack.language import CommandWord
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.history_picture import HistoryPictures
 from bot.adapters.slack.outbound.reply_to import send_answer

@@ -6,13 +6,12 @@ from dataclasses import dataclass
 import structlog
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.adapters.slack.command import Command
-from bot.adapters.slack.command_table import BY_NAME, inbox_kind
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound.accept import limit_store_wait
 from bot.adapters.slack.inbound.clicks import read_click
 from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT, Ack, Body
 from bot.adapters.slack.inbound.modals import FormHandlers, submitting_user
+from bot.adapters.slack.language import BY_NAME, Command, inbox_kind
 from bot.adapters.slack.outbound.reply_to import to_body
 from bot.adapters.slack.receipts import ParentMessage, read_evidence
 from bot.adapters.slack.views.answers import short_answer

@@ -4,10 +4,10 @@ from dataclasses import dataclass
 
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.inbound import clicks
 from bot.adapters.slack.inbound.inbox import Ack, Body
 from bot.adapters.slack.inbound.modals import FormHandlers, submitting_user
+from bot.adapters.slack.language import Command, CommandWord
 from bot.adapters.slack.outbound.reply_to import to_body
 from bot.adapters.slack.views import home
 from bot.adapters.slack.views.blocks import modal_view, rich_text_block, text_line

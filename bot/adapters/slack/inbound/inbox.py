@@ -16,8 +16,8 @@ from typing import Any, Self
 import structlog
 from pydantic import BaseModel, ConfigDict, Field
 
-from bot.adapters.slack.command import CommandWord
 from bot.adapters.slack.inbound.stored_job import omit_filter, remove_stored_filters
+from bot.adapters.slack.language import CommandWord
 from bot.core.durations import MINUTE
 from bot.core.timestamps import format_timestamp
 from bot.engine.lease import (

@@ -1,7 +1,7 @@
 """Lists the changes that are temporary or lost, and carries out the clicks on their buttons."""
 
-from bot.adapters.slack.command import Command
 from bot.adapters.slack.inbound.change_commands import ChangeCommands
+from bot.adapters.slack.language import Command
 from bot.adapters.slack.outbound.reply_to import RequestOrigin
 from bot.adapters.slack.outbound.users import explain_unusable_channel
 from bot.adapters.slack.receipts import CardReceipt, RunThread

@@ -13,9 +13,6 @@ from typing import Any
 import structlog
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
-from bot.adapters.slack.command_table import find_spec, inbox_kind
-from bot.adapters.slack.grammar.confirmation import UnconfirmedChange
 from bot.adapters.slack.inbound import clicks
 from bot.adapters.slack.inbound.accept import admit_job, dispatch_stored_job, start_job, try_accept_job
 from bot.adapters.slack.inbound.active_runs import ActiveRuns
@@ -27,11 +24,20 @@ from bot.adapters.slack.inbound.modals import FormHandlers
 from bot.adapters.slack.inbound.references import look_up_names, remove_mention, resolve_references
 from bot.adapters.slack.inbound.run_buttons import CardListeners, RunButtons
 from bot.adapters.slack.inbound.thread_subject import find_subject
+from bot.adapters.slack.language import (
+    AmbiguousCommand,
+    Command,
+    CommandWord,
+    ThreadSubject,
+    UnconfirmedChange,
+    build_path_command,
+    find_spec,
+    inbox_kind,
+    is_complete_change_request,
+    parse_command,
+)
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
-from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.syntax import build_path_command
-from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
 from bot.adapters.slack.views import answers, halt
 from bot.adapters.slack.views.approver_notice import NOTICE_ACTIONS
 from bot.adapters.slack.views.blocks import Message

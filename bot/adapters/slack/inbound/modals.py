@@ -7,16 +7,14 @@ from typing import Any
 import structlog
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.adapters.slack.command import Command
-from bot.adapters.slack.command_table import BY_NAME, inbox_kind
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound import clicks
 from bot.adapters.slack.inbound import reason_form as reasons
 from bot.adapters.slack.inbound.accept import limit_store_wait, try_accept_job
 from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT, Ack, Body, Inbox, Job
+from bot.adapters.slack.language import BY_NAME, Command, inbox_kind, parse_command
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
-from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.receipts import find_record_by_token
 from bot.adapters.slack.views import answers, digest
 from bot.adapters.slack.views.change_card import APPROVE_WITH_REASON, DENY, write_confirmation

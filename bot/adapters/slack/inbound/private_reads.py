@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from bot.adapters.slack.command import Command
+from bot.adapters.slack.language import Command
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, notify_if_slow, send_privately
 from bot.adapters.slack.outbound.users import SlackDirectory

@@ -3,11 +3,10 @@
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot.adapters.slack.command import Command
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
+from bot.adapters.slack.language import HELP_TOPICS, Command
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
 from bot.adapters.slack.outbound.audit_anchor import ReadCheckpoint
-from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS
 from bot.adapters.slack.views import answers, halt, home
 from bot.adapters.slack.views import hosts as inventory_list
 from bot.adapters.slack.views.blocks import Message

@@ -4,9 +4,6 @@ from dataclasses import dataclass
 
 import structlog
 
-from bot.adapters.slack.command import CommandWord
-from bot.adapters.slack.command_spec import JobKind
-from bot.adapters.slack.command_table import find_spec
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound.access import refuse_guest
 from bot.adapters.slack.inbound.dispatch import CommandHandlers
@@ -14,6 +11,7 @@ from bot.adapters.slack.inbound.inbox import Job
 from bot.adapters.slack.inbound.queries import QueryCommands
 from bot.adapters.slack.inbound.request import CommandRequest
 from bot.adapters.slack.inbound.waiting import QUERY_DELAY, report_wait
+from bot.adapters.slack.language import CommandWord, JobKind, find_spec
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.reply_to import from_body, send_answer

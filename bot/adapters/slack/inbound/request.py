@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import Self
 
-from bot.adapters.slack.command import Command
 from bot.adapters.slack.inbound.inbox import Job
+from bot.adapters.slack.language import Command
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, from_body
 
 

@@ -7,15 +7,14 @@ from typing import Any
 import structlog
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.adapters.slack.command_table import inbox_kind
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound.clicks import Click, read_click
 from bot.adapters.slack.inbound.inbox import Ack, Body, Job
+from bot.adapters.slack.language import build_path_command, inbox_kind
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.posts import KeyedMessages
 from bot.adapters.slack.outbound.reply_to import to_body
 from bot.adapters.slack.receipts import ParentMessage, find_record_by_token, read_evidence
-from bot.adapters.slack.syntax import build_path_command
 from bot.adapters.slack.views import evidence as view
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import File

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from bot.adapters.slack.command import CommandWord
+from bot.adapters.slack.language import CommandWord
 from bot.engine.ports import value_kinds
 from bot.engine.ports.store import StorePort, Values
 

@@ -3,11 +3,9 @@
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
 
-from bot.adapters.slack.command import CommandWord
-from bot.adapters.slack.grammar.control_syntax import parse_pause
 from bot.adapters.slack.inbound.request import CommandRequest
+from bot.adapters.slack.language import CommandWord, parse_pause, unquote_reason
 from bot.adapters.slack.outbound.users import SlackDirectory
-from bot.adapters.slack.typed_text import unquote_reason
 from bot.adapters.slack.views import expected as expected_view
 from bot.adapters.slack.views import halt
 from bot.adapters.slack.views import sweeps as sweep_view

@@ -2,9 +2,9 @@
 
 from contextlib import suppress
 
+from bot.adapters.slack.language import ThreadSubject
 from bot.adapters.slack.outbound.reply_to import RequestOrigin
 from bot.adapters.slack.receipts import ParentMessage, RunThread, read_evidence
-from bot.adapters.slack.typed_names import ThreadSubject
 from bot.adapters.slack.views.answers import Catalog, clarification_message
 from bot.adapters.slack.views.blocks import Message, actions_block
 from bot.adapters.slack.views.evidence import host_messages

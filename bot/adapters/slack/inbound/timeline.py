@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
-from bot.adapters.slack.command import Command
+from bot.adapters.slack.language import Command
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, share_file
 from bot.adapters.slack.views.answers import add_unlogged_note, short_answer

@@ -4,8 +4,8 @@ import asyncio
 from collections.abc import Awaitable
 from typing import TypeVar
 
-from bot.adapters.slack.command_spec import JobKind
 from bot.adapters.slack.inbound.inbox import Inbox
+from bot.adapters.slack.language import JobKind
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, from_body, send_answer

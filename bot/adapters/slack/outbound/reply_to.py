@@ -7,8 +7,8 @@ from typing import Any, TypeVar
 
 import structlog
 
-from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.errors import ADVICE_BY_POST_ERROR, CALL_ERRORS, error_code
+from bot.adapters.slack.language import Command, CommandWord
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.posts import KeyedMessages

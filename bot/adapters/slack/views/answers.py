@@ -6,10 +6,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import groupby
 
-from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.command_spec import CommandSpec, HelpGroup
-from bot.adapters.slack.command_table import BY_NAME, COMMANDS
-from bot.adapters.slack.phrasing.help_topics import HelpTopic
+from bot.adapters.slack.language import BY_NAME, COMMANDS, Command, CommandSpec, CommandWord, HelpGroup, HelpTopic
 from bot.adapters.slack.views.blocks import (
     DAY_AND_TIME,
     Block,

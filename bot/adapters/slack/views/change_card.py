@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.language import Command, CommandWord
 from bot.adapters.slack.views.approval_card import list_vote_reasons, mention_requester, write_approval_text
 from bot.adapters.slack.views.blocks import (
     CONFIRMATION_MAX,

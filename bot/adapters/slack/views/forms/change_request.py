@@ -6,9 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.typed_names import quote_word
-from bot.adapters.slack.typed_text import split_words
+from bot.adapters.slack.language import Command, CommandWord, quote_word, split_words
 from bot.adapters.slack.views.answers import BUTTON_VALUE_MAX, Catalog
 from bot.adapters.slack.views.blocks import (
     Block,

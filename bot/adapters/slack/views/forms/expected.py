@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.language import Command, CommandWord
 from bot.adapters.slack.views.blocks import bold_line, context_block, modal_view, rich_text_block, text_line, text_run
 from bot.adapters.slack.views.evidence import EvidenceOrigin
 from bot.adapters.slack.views.expected import list_selectors

@@ -5,10 +5,7 @@ from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from typing import Any
 
-from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.syntax import parse_diagnosis
-from bot.adapters.slack.typed_names import TypedNames
-from bot.adapters.slack.typed_text import strip_formatting
+from bot.adapters.slack.language import Command, CommandWord, TypedNames, parse_diagnosis, strip_formatting
 from bot.adapters.slack.views.answers import Catalog
 from bot.adapters.slack.views.blocks import Element, context_block, modal_view, plain_text, read_metadata
 from bot.adapters.slack.views.forms.fields import (

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.language import Command, CommandWord
 from bot.adapters.slack.views.blocks import context_block, modal_view, read_metadata
 from bot.adapters.slack.views.forms.fields import (
     build_input,

@@ -1,0 +1,1 @@
+"""Actions that end connections: sockets and conntrack entries."""

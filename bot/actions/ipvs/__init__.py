@@ -1,0 +1,1 @@
+"""Actions on an IPVS director: its real servers and its timeouts."""

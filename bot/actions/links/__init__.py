@@ -1,0 +1,1 @@
+"""Actions on a network interface and its qdiscs."""

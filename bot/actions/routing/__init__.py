@@ -1,0 +1,1 @@
+"""Actions on routes and policy routing rules."""

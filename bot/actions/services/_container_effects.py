@@ -1,0 +1,141 @@
+"""Gives a container's restart the safeguards of a unit's, and a unit's restart the warnings of its containers."""
+
+from collections.abc import Collection, Iterable, Sequence
+
+from bot.actions._common import require_facts, strip_service_suffix
+from bot.actions._ssh_protection import explain_protected_service, read_ssh_connection
+from bot.actions.services._service_effects import add_affected_units, describe_data_loss, prepend_warning
+from bot.core.change.action import Refused
+from bot.core.change.change import Plan
+from bot.core.gate.requests import REINSTALL_ADVICE, is_outdated_gate
+from bot.core.text import format_first_names
+from bot.core.visit.snapshot import Snapshot
+from bot.probes.container_details.facts import ContainerDetails, ContainerDetailsFacts, Supervisor
+from bot.probes.container_engine.facts import Container
+from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts
+from bot.probes.units import UnitsFacts
+
+_STORE_BY_PROCESS = {"memcached": "memcached", "redis-server": "redis", "valkey-server": "redis"}
+_COMPOSE_PROGRAMS = ("docker-compose", "podman-compose")
+
+
+def list_processes(snapshot: Snapshot) -> Sequence[ProcessSockets]:
+    facts = snapshot.facts("socket_fds")
+    return facts.processes if isinstance(facts, SocketFdsFacts) else ()
+
+
+def find_container_details(container: Container, snapshot: Snapshot) -> ContainerDetails | Refused | None:
+    """Refuses a container that only its unit can restart safely. None if the host's gate predates the probe."""
+    facts = require_facts(snapshot, "container_details", ContainerDetailsFacts)
+    if isinstance(facts, Refused):
+        return _refuse_beside_clients(container, snapshot) if is_outdated_gate(facts.reason) else facts
+    details = next(
+        (other for other in facts.containers if (other.id, other.uid) == (container.id, container.uid)), None
+    )
+    if details is None:
+        return Refused(f"netdiag could not check whether a systemd unit supervises {container.label}", unread=True)
+    for supervisor in details.supervisors:
+        if supervisor.role in ("attached", "possible"):
+            return Refused(_explain_supervision(container, supervisor, snapshot.host), final=True)
+    return details
+
+
+def find_monitoring_unit(details: ContainerDetails | None) -> Supervisor | None:
+    """The unit through which the container is restarted."""
+    supervisors = details.supervisors if details else ()
+    return next((supervisor for supervisor in supervisors if supervisor.role == "monitor"), None)
+
+
+def add_container_effects(
+    plan: Plan, container: Container, details: ContainerDetails | None, snapshot: Snapshot
+) -> Plan | Refused:
+    if details is None:
+        plan = prepend_warning(
+            plan, "a systemd unit that runs it may remove it, which this host's old gate cannot check"
+        )
+        processes = (process for process in list_processes(snapshot) if process.container == container.label)
+        return add_data_loss_of_processes(plan, processes, is_recreated=False)
+    unit = find_monitoring_unit(details)
+    if unit is None:
+        return _add_data_loss(plan, details.stores, details.persists, is_recreated=False)
+    units = require_facts(snapshot, "units", UnitsFacts)
+    if isinstance(units, Refused):
+        return units
+    if unit.uid is None and (reason := explain_protected_service(unit.unit, units, read_ssh_connection(snapshot))):
+        return Refused(reason, final=True)
+    if unit.refuses_restart:
+        return Refused(f"systemd refuses to restart {unit.unit} (RefuseManualStart or RefuseManualStop)", final=True)
+    plan = add_containers_of_units(plan, (unit.unit, *unit.dependents), snapshot, uid=unit.uid)
+    return add_affected_units(plan, unit.dependents, "restarts", units, snapshot)
+
+
+def add_containers_of_units(plan: Plan, units: Collection[str], snapshot: Snapshot, *, uid: int | None = None) -> Plan:
+    """Name the containers that restart with these units, and the data that they lose."""
+    facts = snapshot.facts("container_details")
+    if not isinstance(facts, ContainerDetailsFacts):
+        return _note_unread_containers(plan, snapshot)
+    containers = [
+        container
+        for container in facts.containers
+        if any(supervisor.uid == uid and supervisor.unit in units for supervisor in container.supervisors)
+    ]
+    if not containers:
+        return _note_unread_containers(plan, snapshot) if facts.unseen else plan
+    names = sorted(container.name for container in containers)
+    warning = f"the unit may recreate container{'s' if len(names) > 1 else ''} {format_first_names(names, 3)}"
+    plan = prepend_warning(plan, warning, [f"the unit may recreate container {name}" for name in names])
+    for container in containers:
+        plan = _add_data_loss(plan, container.stores, container.persists, is_recreated=True)
+    return plan
+
+
+def add_data_loss_of_processes(plan: Plan, processes: Iterable[ProcessSockets], *, is_recreated: bool) -> Plan:
+    stores = sorted({_STORE_BY_PROCESS.get(process.process, "") for process in processes})
+    return _add_data_loss(plan, stores, None, is_recreated=is_recreated)
+
+
+def _add_data_loss(plan: Plan, stores: Iterable[str], persists: bool | None, *, is_recreated: bool) -> Plan:
+    for software in stores:
+        if software == "redis" and persists is False:
+            warning = "Redis loses all its data, which it does not save to a disk"
+        elif software == "redis" and is_recreated:
+            warning = "Redis loses all its data unless it saves it to a persistent volume"
+        else:
+            warning = describe_data_loss(software, persists=persists)
+        if warning:
+            plan = prepend_warning(plan, warning)
+    return plan
+
+
+def _note_unread_containers(plan: Plan, snapshot: Snapshot) -> Plan:
+    units = snapshot.facts("units")
+    if not isinstance(units, UnitsFacts) or not units.units.keys() & {"docker.service", "snap.docker.dockerd.service"}:
+        return plan
+    return prepend_warning(plan, "any containers that it runs lose their data in memory (not checked)")
+
+
+def _explain_supervision(container: Container, supervisor: Supervisor, host: str) -> str:
+    if supervisor.uid is None:
+        unit = f"the systemd unit {supervisor.unit}"
+        advice = f"Request `restart {host} {strip_service_suffix(supervisor.unit)}` instead"
+    else:
+        unit = f"the systemd user unit {supervisor.unit} of uid {supervisor.uid}"
+        advice = "Restart that unit with `systemctl --user` instead"
+    verb = "supervises" if supervisor.role == "attached" else "may supervise"
+    return (
+        f"{unit} {verb} {container.label} ({supervisor.evidence}), and could stop or remove the container "
+        f"when it exits. {advice}"
+    )
+
+
+def _refuse_beside_clients(container: Container, snapshot: Snapshot) -> Refused | None:
+    """An older gate shows that a unit runs a client, but not for which container."""
+    for process in list_processes(snapshot):
+        is_client = process.process in (container.engine, *(_COMPOSE_PROGRAMS if container.project else ()))
+        if is_client and process.unit not in ("", "podman.service"):
+            return Refused(
+                f"the systemd unit {process.unit} runs {process.process}, and may supervise {container.label}. "
+                f"To let netdiag check that, {REINSTALL_ADVICE}",
+                final=True,
+            )
+    return None

@@ -1,0 +1,1 @@
+"""The action that sets sysctls, with their safe ranges and their persistence."""
