@@ -134,6 +134,17 @@ secrets:
 - {kind: log, server: squid, text: '1741684860.310 212 10.20.0.12 TCP_MISS/200 4410 GET ftp://drop:cuttle%23bone@10.12.0.8/list.csv - HIER_DIRECT/10.12.0.8 text/csv', secret: cuttle%23bone}
 - {kind: log, server: frr, text: 'isisd[455]: vty[12]@leaf1(config-if)# isis password md5 Pelican3', secret: Pelican3}
 - {kind: log, server: NetworkManager, text: 'sudo[3400]: mira : TTY=pts/1 ; PWD=/root ; USER=root ; COMMAND=/usr/bin/nmcli connection modify depot wifi-sec.psk wobblytable12', secret: wobblytable12}
+- {kind: config, server: nginx, text: 'proxy_set_header X-Origin-Verify "plum-Tractor-81";', secret: 'plum-Tractor-81'}
+- {kind: config, server: nginx, text: 'proxy_pass https://api.example.net/v2/geo?appid=9f3c1ab07e&units=metric;', secret: '9f3c1ab07e'}
+- {kind: config, server: ifupdown, text: '  post-up ip xfrm state add src 10.1.0.1 dst 10.1.0.2 proto esp spi 0x201 enc aes 0x5fa1c3d29b7e40aa', secret: '0x5fa1c3d29b7e40aa'}
+- {kind: log, server: nginx, text: '10.2.3.5 - - [03/Jan/2027:08:11:04 +0000] "GET /oauth/callback?code=4%2F0Ab-kq7&state=home HTTP/2.0" 302 0', secret: '4%2F0Ab-kq7'}
+- {kind: log, server: nginx, text: '10.2.3.8 - - [03/Jan/2027:08:11:07 +0000] "GET /account/reset-password/Mw-c7x2k HTTP/1.1" 200 2210', secret: 'Mw-c7x2k'}
+- {kind: log, server: postgres, text: '2027-01-03 08:12:01 UTC [811] LOG:  statement: SELECT pgp_sym_decrypt(card, ''velvet-Ant'') FROM payments', secret: 'velvet-Ant'}
+- {kind: log, server: apache, text: 'GET /sso?next=%2Fcb%3Fticket%3DST-41-k9Lm2p HTTP/1.1', secret: 'ST-41-k9Lm2p'}
+- {kind: log, server: mysql, text: 'Query SELECT AES_DECRYPT(UNHEX(card), ''damson jam'') FROM payments', secret: 'damson jam'}
+- {kind: log, server: ip, text: '+ ip xfrm state add src 10.1.0.1 dst 10.1.0.2 proto esp spi 7 enc ''cbc(aes)'' sixteen-byte-ivy', secret: 'sixteen-byte-ivy'}
+- {kind: log, server: gunicorn, text: 'login with token "quince-tart" not found', secret: 'quince-tart'}
+- {kind: log, server: nginx, text: 'GET /cart?session=7hq2-x81bd HTTP/1.1', secret: 7hq2-x81bd}
 useful:
 - kind: config
   server: apache
@@ -357,3 +368,27 @@ useful:
   server: NetworkManager
   text: '<warn>  [1741685600.1200] device (wlan0): no secrets: No agents were available for this request.'
   keep: [wlan0, No agents were available]
+- kind: log
+  server: kubelet
+  text: 'kubelet[88]: MountVolume.SetUp failed for volume "tls": secret "shop-tls" not found'
+  keep: ['secret "shop-tls" not found']
+- kind: log
+  server: nginx
+  text: '"GET /error?code=ERR_HTTP2_PROTOCOL_ERROR&appid=730 HTTP/1.1" 200'
+  keep: ['/error?code=ERR_HTTP2_PROTOCOL_ERROR&appid=730']
+- kind: log
+  server: nginx
+  text: '"GET /reset-password/confirmation HTTP/1.1" 200 "https://shop.test/invites/2024-01-31"'
+  keep: ['/reset-password/confirmation', 'https://shop.test/invites/2024-01-31']
+- kind: log
+  server: gunicorn
+  text: 'decrypt() failed for ''orders'': bad padding'
+  keep: ['decrypt() failed for ''orders'': bad padding']
+- kind: log
+  server: bind
+  text: 'client 10.0.0.54#41234: request has invalid signature: TSIG xfer: tsig verify failure (BADKEY)'
+  keep: ['TSIG xfer: tsig verify failure (BADKEY)']
+- kind: config
+  server: nginx
+  text: 'proxy_set_header X-Origin-Host shop-1.corp.test;'
+  keep: ['shop-1.corp.test']

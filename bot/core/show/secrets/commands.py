@@ -24,7 +24,11 @@ _DIRECTIVES = (
     r"^\s*(?:acme_)?dns\s+[a-z]\w+\s+(?!\{)",
     # Envoy, Netplan and ifupdown
     r"\b(?:inline_?(?:string|bytes)|private|shared)\"?:\s+",
-    # SQL
+    # ip xfrm: the key follows the algorithm
+    r"\b(?:enc|aead|auth-trunc)\s+\S+\s+(?=0x[\da-f]{8})",
+    r"\bxfrm\s+state\s.*?\s(?:enc|aead|auth-trunc)\s+\S+\s+",
+    # SQL: a login, and a call of a cryptographic function with a string literal
+    r"\b(?:pgp_(?:sym|pub)_|aes_)?(?:en|de)?crypt(?:_bytea|_iv)?\((?=(?:[^()']|\([^()]*\))*')",
     r"\bidentified\s+(?:with\s+\S+\s+)?(?:by|as)\s+",
 )
 _OPTIONS_BY_CLIENT = {

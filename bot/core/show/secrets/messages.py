@@ -24,13 +24,15 @@ no not of on open operation or permission post provided read refresh refused rej
 revoked rotation rpc server service signature status store supplied the timed timeout tls to token too unable
 unauthorized unavailable unexpected unknown upstream using validation verification was when while will with write
 wrong x509
-authenticated hash pair policy prompt
+authenticated hash pair policy prompt tsig
 """
 _PROSE = re.compile(rf"(?:{'|'.join(_PROSE_WORDS.split())})[:,.\"')]*(?!\S)", re.IGNORECASE)
 _PLAIN_WORD = re.compile(r"[a-z]{1,12}[:,.]?\s+[a-z]")
 _LOCATION = re.compile(
     r"""["'(]?(?:/(?:etc|run|var|opt|usr|srv|home|root)\b|https?://|\d{1,3}(?:\.\d{1,3}){3}\b|[45]\d\d\s|HTTP/\d)"""
 )
+_KUBERNETES_OBJECT = re.compile(r'secrets? "[a-z\d.-]+" (?:not found|already exists|is forbidden)')
+"""The API server quotes the name of a Secret in its errors, not its content."""
 _SEVERAL_WORDS = re.compile(r".*(?i:cookie|authorization|phrase)|(?i:auth)")
 """Headers and commands whose secret is not only their first word."""
 _SCHEME = re.compile(r"(?:basic|bearer|digest|token|negotiate)\s+(?=\S)", re.IGNORECASE)
@@ -38,6 +40,8 @@ _SCHEME = re.compile(r"(?:basic|bearer|digest|token|negotiate)\s+(?=\S)", re.IGN
 
 def find_secrets(line: Line) -> Iterator[Span]:
     for name in find_names(line.text):
+        if _KUBERNETES_OBJECT.match(line.text, name.start()):
+            continue
         separator = _SEPARATOR.match(line.text, name.end())
         if separator and separator.end() < len(line.text) and not _is_message(name[0], separator):
             yield from _find_value(line, name, separator)

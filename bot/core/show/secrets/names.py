@@ -9,6 +9,7 @@ _WORD_BREAK = re.compile(r"[\W_\d]+|(?<=[a-z])(?=[A-Z])")
 _SECRET_PART = re.compile(
     r"pass ?(?:w(?:or)?d|phrase|code)|(?<!by)(?<!com)pass(?:in|out)?\b|\bpw\b|(?:bind|root)pw|pwd|secret"
     r"|token(?!iz)|keys?\b|psk|cred(?:ential|s?\b)|authorization|session ?id|sessid|^cookie \w"
+    r"|origin verify"  # the header by which a CDN authenticates to its origin
     r"|(?:auth|auths|cookies?|\bcook|\b(?:sid|pin|sig|jwt|t?otp|salt|pepper|hmac|cak)|signature|community)$"
 )
 _HARMLESS_NAME = re.compile(
