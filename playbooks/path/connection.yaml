@@ -125,12 +125,17 @@ findings:
     traits: {layer: connection, rank: symptom, consistent_with: [refused], assumes: [no-dnat]}
     let:
       service: '"flow_attempts" in flow_route.unread_probes ? "" : flow_attempts.compared.service'
+      programs: flow_route.defects.filter(d, d.kind == "bind-address").map(d, d.detail)
     when: >-
       flow_route.forth.outcome == "local" && size(flow_seen.listeners) > 0 && !flow_route.to.startsWith("127.")
       && flow_route.to != "::1" && flow_seen.listeners.all(l, l.address.matches("^(127[.]|.::1.$|.::ffff:127[.])"))
     severity: critical
     scope: {to: flow_route.to, port: flow_route.port}
     summary:
+      - when: service == "" && size(programs) > 0
+        text: >-
+          is listening on port {flow_route.port} at {flow_seen.listeners[0].address} only: the running configuration of
+          {programs[0]} has no listener for {flow_route.to}
       - when: service == ""
         text: >-
           is listening on port {flow_route.port} at {flow_seen.listeners[0].address} only, so only local clients can
@@ -140,13 +145,19 @@ findings:
           reach it
     impact: "connections to port {flow_route.port} are being refused"
     resolved: "port {flow_route.port} is accepting remote connections"
-    cause: The server is listening on loopback only.
+    cause:
+      - when: size(programs) > 0
+        text: "{programs[0]} is listening on loopback only."
+      - text: The server is listening on loopback only.
     explanation: >-
       The server is bound to a loopback address, so connections to any other address are refused.
     evidence:
       addresses: {value: "flow_seen.listeners.map(l, l.address).distinct()", label: Listening on}
     manual_steps:
-      - text: Bind the service to the address that clients use, and restart it
+      - text:
+          - when: size(programs) > 0
+            text: Add {flow_route.to} to the listen addresses of {programs[0]}, and restart it
+          - text: Bind the service to the address that clients use, and restart it
     explains: [path-bound-elsewhere]
     notes: ["If nothing is listening on the port, even on loopback, the server is not running."]
     sources: [ip(7)]
@@ -160,12 +171,18 @@ findings:
       matching_addresses: >-
         ipv6 ? ["[" + flow_route.to + "]", "[::]"] : [flow_route.to, "[::ffff:" + flow_route.to + "]", "0.0.0.0"]
       addresses: flow_seen.listeners.map(l, l.address).distinct()
+      programs: flow_route.defects.filter(d, d.kind == "bind-address").map(d, d.detail)
     when: >-
       flow_route.forth.outcome == "local" && size(flow_route.servers) == 0 && size(flow_seen.listeners) > 0
       && !flow_seen.listeners.exists(l, l.dual_stack || l.address in matching_addresses)
     severity: critical
     scope: {to: flow_route.to, port: flow_route.port}
-    summary: listens on port {flow_route.port} only at {addresses}, not at {flow_route.to}
+    summary:
+      - when: size(programs) > 0
+        text: >-
+          is listening on port {flow_route.port} only at {addresses}: the running configuration of {programs[0]} has no
+          listener for {flow_route.to}
+      - text: is listening on port {flow_route.port} only at {addresses}, not at {flow_route.to}
     impact: "connections to port {flow_route.port} are being refused"
     resolved: "port {flow_route.port} accepts connections at {flow_route.to}"
     cause: The server is listening on {addresses}, not {flow_route.to}.

@@ -9,6 +9,7 @@ class DefectKind(StrEnum):
     ADDRESS = "address"
     ANSWER = "answer"
     BACKEND_CLOSED = "backend-closed"
+    BIND_ADDRESS = "bind-address"
     BRIDGE_ADDRESS = "bridge-address"
     CHANGE = "change"
     CONTAINER_DNS = "container-dns"

@@ -22,6 +22,7 @@ from bot.engine.path.compare import (
 )
 from bot.engine.path.container_defects import find_container_defects, follow_proxy, may_be_proxy
 from bot.engine.path.dataplane import stop_at_dataplane
+from bot.engine.path.bind_address import find_bound_program
 from bot.engine.path.defects import add_defects, add_late_route_defect, attach_defects
 from bot.engine.path.dns_answers import compare_answers
 from bot.engine.path.duplicates import find_duplicates, has_unexpected_mac
@@ -119,7 +120,11 @@ async def investigate(
         hops = await find_refusing_device(inspector, hops, may_connect=may_send_burst)
         if sample:
             hops = await inspector.run_other_playbooks(hops, FULL_WINDOW_SECONDS)
-    defects = [*await find_missed_failover(inspector, search, hops), *await find_failed_unit(inspector, hops)]
+    defects = [
+        *await find_missed_failover(inspector, search, hops),
+        *await find_failed_unit(inspector, hops),
+        *await find_bound_program(inspector, hops),
+    ]
     return path, dismiss_symptoms(await attach_defects(inspector, hops, defects, attempts))
 
 
