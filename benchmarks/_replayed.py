@@ -35,6 +35,7 @@ from bot.core.report.request import RunRequest
 from bot.core.sweep.sweep import IntervalSchedule, Sweep
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis.run import PlannedRun, plan_run, read_hosts, record_run
+from bot.engine.diagnosis.totals_loader import TotalsLoader
 from bot.engine.ports.hosts import ProgramOutput, Shell
 from bot.engine.sweep.claimed_run import claim_manual_run
 from bot.engine.sweep.no_chat import NullNotifier
@@ -43,7 +44,7 @@ from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 from netdiag_demo.fleet.replay import RECORDINGS
 
 LOAD_PHASE = "load the inventory"
-EVALUATE_PHASE = "parse and evaluate"
+EVALUATE_PHASE = "parse, evaluate and compare with the previous visit"
 COMPARE_PHASE = "compare hosts"
 FIRST_STORE_PHASE = "store the first run"
 SECOND_STORE_PHASE = "store the second run, with its digest"
@@ -158,13 +159,19 @@ async def measure(size: int, state: str, directory: Path, meter: Meter) -> None:
     async with open_app(load_settings(overrides, {})) as app:
         planned_run = _plan(app, "all")
         if state == "healthy":
-            reports = await _read_reports(app, planned_run, meter)
+            reports = await _read_reports(app, planned_run, Meter())
         else:
             sample_run = _plan(app, ",".join(host.name for host in planned_run.hosts[:EVALUATED_FAULTY_HOSTS]))
             reports = _copy_reports(await _read_reports(app, sample_run, Meter()), planned_run.hosts)
-        for phase in (FIRST_STORE_PHASE, SECOND_STORE_PHASE):
-            await _store(app, planned_run, reports, partial(meter.begin, phase))
-            meter.begin("")
+        await _store(app, planned_run, reports, partial(meter.begin, FIRST_STORE_PHASE))
+        meter.begin("")
+        if state == "healthy":
+            # The second visit is the one to measure, because a sweep compares each visit with the previous one.
+            assert await TotalsLoader(app.store.history).load(planned_run.hosts[0].name), "the first one was stored"
+            del reports  # they must not count toward its peak memory
+            reports = await _read_reports(app, planned_run, meter)
+        await _store(app, planned_run, reports, partial(meter.begin, SECOND_STORE_PHASE))
+        meter.begin("")
 
 
 def _plan(app: App, target: str) -> PlannedRun:
@@ -185,7 +192,13 @@ async def _read_reports(app: App, planned_run: PlannedRun, meter: Meter) -> Sequ
 
     meter.begin(EVALUATE_PHASE)
     reports = await read_hosts(
-        observer, planned_run, lambda _: None, concurrency=app.settings.concurrency, on_report=on_report
+        observer,
+        planned_run,
+        lambda _: None,
+        concurrency=app.settings.concurrency,
+        on_report=on_report,
+        history=app.store.history,
+        sweep=SWEEP.name,
     )
     meter.begin("")
     return reports
