@@ -31,7 +31,7 @@ findings:
     resolved: "{name} is running again"
     cause:
       - when: switched_off
-        text: Its unit is {programs.switched_off[name]}, probably on purpose, but `expect.programs` still lists it.
+        text: Its unit is {programs.switched_off[name]}, probably on purpose, but the inventory still expects it.
       - when: name in programs.failures
         text: Its service has failed. It {programs.failures[name].reason}.
       - text: No running process or service has this name.
