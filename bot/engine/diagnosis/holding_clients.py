@@ -41,7 +41,7 @@ async def _name_client(observer: Observer, hosts: Mapping[str, Host], server: Ho
         for holder in (facts.holders if isinstance(facts, FlowHoldersFacts) else ())
         if 2 * holder.connections > total and port in ("", str(holder.port))
     ]
-    if len(holders) != 1:  # without a port, two such processes cannot be told apart
+    if len(holders) != 1:  # without a port, two such processes are indistinguishable
         return finding
     [holder] = holders
     name = f"{holder.process}[{holder.pid}] on {client.name}"
