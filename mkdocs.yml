@@ -51,6 +51,7 @@ nav:
       - path.md
       - five-operations.md
       - containers.md
+      - change-lifecycle.md
       - changes.md
       - audit-log.md
       - sweeps.md
@@ -113,6 +114,7 @@ nav:
       - contributing/extending.md
       - contributing/path.md
       - contributing/lab.md
+      - contributing/benchmarks.md
       - contributing/test-data.md
       - contributing/host-scripts.md
       - contributing/privileges.md
