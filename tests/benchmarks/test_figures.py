@@ -128,10 +128,10 @@ def test_page_without_markers_is_an_error() -> None:
         replace_tables("text", "story", (TABLE,), "")
 
 
-def test_docs_page_has_markers_for_each_benchmark() -> None:
+def test_docs_page_has_a_figure_of_each_benchmark() -> None:
     page = (Path(__file__).parents[2] / "docs" / "benchmarks.md").read_text()
     for name in set(list_benchmarks()) - {"releases"}:
-        replace_tables(page, name, (TABLE,), "")
+        assert f"| `{name}`, " in page
 
 
 def test_numeric_columns_are_right_aligned() -> None:
