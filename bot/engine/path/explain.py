@@ -11,6 +11,7 @@ from bot.core.report.report import Role
 from bot.core.report.traits import Intent, Layer, Rank
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.backends import check_backends
+from bot.engine.path.bind_address import find_bound_program
 from bot.engine.path.compare import (
     MAX_ORIGINS,
     add_destination_name,
@@ -22,7 +23,6 @@ from bot.engine.path.compare import (
 )
 from bot.engine.path.container_defects import find_container_defects, follow_proxy, may_be_proxy
 from bot.engine.path.dataplane import stop_at_dataplane
-from bot.engine.path.bind_address import find_bound_program
 from bot.engine.path.defects import add_defects, add_late_route_defect, attach_defects
 from bot.engine.path.dns_answers import compare_answers
 from bot.engine.path.duplicates import find_duplicates, has_unexpected_mac
