@@ -3,7 +3,11 @@
 
 # Prints "NAME VALUE" for a sysctl that exists.
 # Arguments: name, path below /proc/sys/net.
-print_sysctl() { ! in_namespace test -e "/proc/sys/net/$2" || print_line "$1 $(in_namespace cat "/proc/sys/net/$2")"; }
+print_sysctl() {
+  # shellcheck disable=SC2016 # code for another shell
+  in_namespace sh -c '[ -e "$1" ]' sh "/proc/sys/net/$2" || return 0
+  print_line "$1 $(in_namespace cat "/proc/sys/net/$2")"
+}
 
 if [ -z "$flow_source" ]; then
   prepare_unprivileged
