@@ -171,7 +171,7 @@ async def director(network: Fleet, tmp_path: Path, monkeypatch: pytest.MonkeyPat
 def without_replan(monkeypatch: pytest.MonkeyPatch) -> None:
     """Leave the last check to the host, as on a Kubernetes node. The bot would otherwise stop the change first."""
     for action in ("ipvs_drain", "ipvs_prune"):
-        monkeypatch.setattr(f"bot.actions.{action}.add_director_role", lambda plan, _director: plan)
+        monkeypatch.setattr(f"bot.actions.ipvs.{action}.add_director_role", lambda plan, _director: plan)
 
 
 @pytest.mark.parametrize("name", mark_slow_except("udp-nat", IN_USE))
