@@ -11,7 +11,7 @@ from collections.abc import Iterator
 import pytest
 
 from bot.core.report.report import Status
-from bot.core.visit import output, program
+from bot.core.visit import program
 from bot.core.visit.program import with_dependencies
 from bot.probes import catalog
 from tests.e2e.deployment import Deployment
@@ -72,12 +72,9 @@ def short_limits(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Limit probes that run ss to eight seconds. The others keep their timeouts, because they must succeed here."""
     real_section_seconds = program.section_seconds
     clear_limit_caches()
-    for module in (program, output):
-        monkeypatch.setattr(
-            module,
-            "section_seconds",
-            lambda probe: "8" if probe.name in PROBES_USING_SS else real_section_seconds(probe),
-        )
+    monkeypatch.setattr(
+        program, "section_seconds", lambda probe: "8" if probe.name in PROBES_USING_SS else real_section_seconds(probe)
+    )
     yield
     clear_limit_caches()
 
