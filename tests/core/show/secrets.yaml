@@ -145,6 +145,14 @@ secrets:
 - {kind: log, server: ip, text: '+ ip xfrm state add src 10.1.0.1 dst 10.1.0.2 proto esp spi 7 enc ''cbc(aes)'' sixteen-byte-ivy', secret: 'sixteen-byte-ivy'}
 - {kind: log, server: gunicorn, text: 'login with token "quince-tart" not found', secret: 'quince-tart'}
 - {kind: log, server: nginx, text: 'GET /cart?session=7hq2-x81bd HTTP/1.1', secret: 7hq2-x81bd}
+- {kind: log, server: curl, text: 'COMMAND=/usr/bin/curl --cert /etc/pki/client.pem:Pem-lock31 https://mtls.test/', secret: Pem-lock31}
+- {kind: log, server: curl, text: 'COMMAND=/usr/bin/curl --proxy-cert client.p12:thistle https://mtls.test/', secret: thistle}
+- {kind: config, server: frr, text: "key chain CORE\n key 1\n  key-string bramble7", secret: bramble7}
+- {kind: config, server: networkd, text: "[Tunnel]\nKey=7\n[MACsecTransmitAssociation]\nKey=81818181", secret: '81818181'}
+- kind: config
+  server: netplan
+  text: "keys:\n  public: gVz3xtHfDQtifji5poqvtK+eeX9Kx25KRqqKWz9RqPU=\n  shared: madeUp7fDQtifji5poqvtK+eeX9Kx25KRqqKWz9RqPU="
+  secret: madeUp7fDQtifji5poqvtK+eeX9Kx25KRqqKWz9RqPU=
 useful:
 - kind: config
   server: apache
@@ -392,3 +400,31 @@ useful:
   server: nginx
   text: 'proxy_set_header X-Origin-Host shop-1.corp.test;'
   keep: ['shop-1.corp.test']
+- kind: config
+  server: gunicorn
+  text: 'raw_env = ["UPSTREAM_HOST=10.4.0.9", "TOKEN_TTL_SECONDS=900"]'
+  keep: [TOKEN_TTL_SECONDS=900]
+- kind: config
+  server: frr
+  text: "key chain EDGE\ninterface eth1\n ip ospf authentication key-chain CORE"
+  keep: [key chain EDGE, key-chain CORE]
+- kind: config
+  server: netplan
+  text: "peers:\n  - keys:\n      public: gVz3xtHfDQtifji5poqvtK+eeX9Kx25KRqqKWz9RqPU=\n    endpoint: 10.10.0.2:51820"
+  keep: [gVz3xtHfDQtifji5poqvtK+eeX9Kx25KRqqKWz9RqPU=, '10.10.0.2:51820']
+- kind: config
+  server: networkd
+  text: "[Tunnel]\nKey=1042\n[WireGuardPeer]\nPublicKey=gVz3xtHfDQtifji5poqvtK+eeX9Kx25KRqqKWz9RqPU="
+  keep: [Key=1042, gVz3xtHfDQtifji5poqvtK+eeX9Kx25KRqqKWz9RqPU=]
+- kind: config
+  server: NetworkManager
+  text: "[802-1x]\neap=peap;\nphase2-auth=mschapv2"
+  keep: [phase2-auth=mschapv2]
+- kind: log
+  server: sshd
+  text: 'sshd[3301]: Accepted publickey for deploy from 10.1.9.4 port 49152 ssh2: ED25519 SHA256:TzEQyjKIRRfTJekHX3X4QYc8yR2ukrj98AupFkj6o2w'
+  keep: ['SHA256:TzEQyjKIRRfTJekHX3X4QYc8yR2ukrj98AupFkj6o2w']
+- kind: log
+  server: curl
+  text: 'COMMAND=/usr/bin/curl --cert /etc/pki/client.pem https://mtls.test/'
+  keep: [/etc/pki/client.pem]

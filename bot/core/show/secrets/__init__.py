@@ -10,7 +10,7 @@ from bot.core.show.secrets import messages
 from bot.core.show.secrets.commands import find_directive_values, find_option_values
 from bot.core.show.secrets.decoding import Line, Span
 from bot.core.show.secrets.forms import find_forms, mask_key_blocks
-from bot.core.show.secrets.harmless import find_unsafe_words
+from bot.core.show.secrets.harmless import find_unsafe_words, is_public_key
 from bot.core.show.secrets.settings import SettingScanner
 from bot.core.show.secrets.urls import find_url_tokens
 from bot.core.url_credentials import HIDDEN, hide_credentials
@@ -41,4 +41,4 @@ def _decode(lines: Iterable[str]) -> Iterator[Line]:
 def _mask(line: Line, named_secrets: Iterable[Span]) -> str:
     directive_values = (span for start in find_directive_values(line) for span in find_unsafe_words(line, start))
     spans = [*named_secrets, *directive_values, *find_option_values(line), *find_url_tokens(line), *find_forms(line)]
-    return hide_credentials(line.hide(spans))
+    return hide_credentials(line.hide([span for span in spans if not is_public_key(line, span)]))

@@ -33,7 +33,7 @@ _DIRECTIVES = (
 )
 _OPTIONS_BY_CLIENT = {
     r"(?:redis|valkey|keydb)-(?:cli|benchmark)|https?(?= -)": "-a",
-    r"curl": "-[a-zA-Z]*?[uUbE]|--(?:proxy-)?user|--oauth2-bearer",
+    r"curl": r"-[a-zA-Z]*?[uUbE]|--(?:proxy-)?(?:user|cert(?=[\s=]+\S+:))|--oauth2-bearer",
     r"sshpass|mongo\w*|cqlsh|rabbitmqadmin|check_(?:mysql\w*|pgsql|radius)|login|7za?|useradd|usermod": "-p",
     r"\w*ldap\w*": "-w|-P",
     r"\w*snmp\w*": "-[cCAX]",

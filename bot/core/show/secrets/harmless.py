@@ -23,12 +23,25 @@ _HARMLESS_WORD = re.compile(
     re.VERBOSE,
 )
 _PLAIN_VALUE = re.compile(r"""["']?[\w.:/-]+["';,]*""")
+_PUBLIC_KEY = re.compile(
+    r"""
+      (?<![\w-])public(?:[-_]?key)?\s*[:=]\s*(["']?[A-Z0-9+/]{43}=["']?)\s*$  # WireGuard
+    | \b(?:RSA|ECDSA|ED25519)(?:-SK|-CERT)*\s(SHA256:[A-Z0-9+/]{43})(?!\S)    # its fingerprint in sshd's log
+    """,
+    re.VERBOSE | re.IGNORECASE,
+)
 _NEXT_WORD = re.compile(r"\S")
 
 
 def is_empty_value(word: str) -> bool:
     """Whether it is a switch, a variable, or only opens a block."""
     return bool(_EMPTY_VALUE.fullmatch(word))
+
+
+def is_public_key(line: Line, span: Span) -> bool:
+    """A public key looks as random as a private one, but it identifies the peer."""
+    keys = (key.span(1 if key[1] else 2) for key in _PUBLIC_KEY.finditer(line.text))
+    return any(start <= span[0] and span[1] <= end for start, end in keys)
 
 
 def find_unsafe_words(line: Line, start: int) -> Iterator[Span]:

@@ -16,9 +16,10 @@ _HARMLESS_NAME = re.compile(
     r"(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached) ?pass(?: (?:reverse|match|header|request|inherit|interpolate).*)?"
     r"|.* (?:file|filename|path|dir|directory|size|timeout|ttl|len|length|type|types|method|mode|mgmt|management"
     r"|authentication|encryption|algorithms?|service|svc|server|host|port|url|uri|endpoint|domain|log|count"
-    r"|flags|zone|bucket|store|cache|expiry|lifetime"
+    r"|flags|zone|bucket|store|cache|expiry|lifetime|seconds|minutes|hours|days|chain"
     r"|backend|cluster|pool|api|db|limit|name|exchange|identification|error|exception|failed|expired|invalid|missing)"
     r"|.*(?:cache key|syn ?cookies?|public ?key|pubkey|valkey|preauth)|server (?:tokens|signature)|pass env|noauth"
+    r"|phase auth"  # the inner method of EAP
     r"|max tokens|tokens per .*|wrongpass|prohibit password|without password|(?:allkeys|mod|pam|ngx|ssl ctx) .*"
 )
 _PASSWORD = re.compile(r"pass ?(?:w(?:or)?d|phrase|code)|pwd|secret|psk")
@@ -54,9 +55,11 @@ def is_password_name(word: str) -> bool:
 
 
 def _is_other_thing(word: re.Match[str]) -> bool:
-    """Whether it is part of a path or an address, or the name of a server."""
+    """Whether it is part of a path or an address, or the name of a server or a key chain."""
     before, after = word.string[: word.start()], word.string[word.end() :]
     if after.startswith("="):
         return False
+    if word[0] == "key" and after.startswith(" chain "):
+        return True
     is_host = bool(_PORT.match(after)) and not is_password_name(word[0].rpartition(".")[2]) and word[0].lower() != "pin"
     return is_host or before.endswith(("/", "@", "zone=")) or bool(_DEFINED_NAME.search(before))

@@ -26,6 +26,9 @@ _ORDINARY_USE = re.compile(
 )
 """The beginning of a line, up to a word that names no secret in this directive."""
 _NAME_FIELD = re.compile(r"""[\s{-]*"?(?:name|key|header_name)"?:\s*["']?""")
+_SECTION = re.compile(r"\[[\w-]+\]")
+_TUNNEL_KEY = re.compile(r"(?:Input|Output)?Key\s*=\s*[\d.]+")
+"""In systemd-networkd, it only identifies a GRE or VTI tunnel, and every packet has it."""
 _CLOSING_BRACKET = re.compile(r"\s*[\])}]")
 
 
@@ -39,8 +42,13 @@ class SettingScanner:
     """YAML does not indent the items of a list."""
     _is_in_brackets: bool = False
     _is_joined: bool = False
+    _section: str = ""
 
     def find_secrets(self, line: Line) -> list[Span]:
+        if _SECTION.fullmatch(line.text):
+            self._section = line.text
+        if self._section == "[Tunnel]" and _TUNNEL_KEY.fullmatch(line.text):
+            return []
         names = [name for name in find_names(line.text) if not _ORDINARY_USE.fullmatch(line.text, 0, name.end())]
         spans = [span for name in names for span in _find_values(line, name)]
         if self._is_continuation(line.text):
