@@ -7,13 +7,14 @@ from pathlib import Path
 from bot.adapters.store.signing_key import load_keys
 from bot.core.audit import ChainHead
 
-OLD_SCHEMAS = (1, 2, 3, 4, 5)
+OLD_SCHEMAS = (1, 2, 3, 4, 5, 6)
 DUMPS = {schema: Path(__file__).parent / f"schema_{schema}.sql" for schema in OLD_SCHEMAS}
 """An `iterdump` per old schema. It has no checkpoints, because the repository has no key.
 
 Those of 1 and 2 have one approved change. That of 3 is what netdiag 0.1.0 left after a morning of work with a host, a
 chat and its users. Schema 4 was written by netdiag 0.2.0 with simulated hosts: three sweep runs, and a two-step fix
 that was denied, applied, rolled back and proposed again. Schema 5 has two diagnoses and a sweep of a recorded host.
+Schema 6 was written by 0.5.0 with the demo's hosts: a two-step fix, and an applied, a rolled-back and a pending sysctl.
 """
 
 

@@ -19,6 +19,7 @@ from alembic.migration import MigrationContext
 from sqlalchemy import Connection, Engine, create_engine, event, inspect, text
 from sqlalchemy.ext.asyncio import create_async_engine
 
+from bot import actions
 from bot.adapters.store import Store, tables
 from bot.adapters.store.history import tables as past
 from bot.adapters.store.times import to_microseconds
@@ -28,6 +29,7 @@ from bot.core.change.approval import ChangeState, Transitioned, approve_change
 from bot.core.change.policy import PolicyRule, RuleApproval
 from bot.core.faults.fault import FaultStage
 from bot.core.report.report import Finding, Report, Risk, Status
+from bot.engine.change.lasting.index import StateIndex
 from bot.engine.ports.store import StoreUnavailable
 from tests.adapters.store.concurrent_workers import increment_repeatedly
 from tests.adapters.store.databases import open_empty_store
@@ -149,6 +151,27 @@ async def test_a_store_of_schema_5_opens_with_its_history(tmp_path: Path) -> Non
     assert [run.sweep for run in await history.list_runs() if run.digest] == ["queues"]
     assert (await history.totals([host]), await history.events([host], since=since)) == ({}, {})
     assert (await store.verify()).verdict is LogState.OK
+    await store.close()
+
+
+async def test_a_store_of_0_5_0_keeps_its_changes_and_watches_those_in_effect(tmp_path: Path) -> None:
+    make_old_store(tmp_path, 6)
+    with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database:
+        hashes = {
+            change: json.loads(text)["digest"] for change, text in database.execute("SELECT id, record FROM changes")
+        }
+    clock = FakeClock(datetime(2027, 1, 3, 13, 35, tzinfo=UTC))
+    store = await Store.open(tmp_path, clock)
+    records = await store.list()
+    assert {record.change.id: record.change.digest for record in records} == hashes
+    assert [record.state.value for record in records] == ["pending", "done", "reverted", "done", "done", "done"]
+    assert Finding.model_validate(await store.get_value("finding", records[-1].change.id)).id == "accept-queue-overflow"
+    assert list(await store.history.totals(["node-3"])) == ["node-3"]
+
+    watched = await StateIndex(store, actions.catalog(), clock).read_persistence()
+    assert list(watched) == [records[3].change.id, records[5].change.id]
+    verification = await store.verify()
+    assert (verification.verdict, verification.checked, verification.signed) == (LogState.OK, 41, 41)
     await store.close()
 
 
