@@ -37,10 +37,10 @@ find_stage() {
   # With status 0, a command that precedes the main process has failed.
   [ "$(read_property ExecMainStatus)" = 0 ] || [ $(((${exited:-0} - ${started:-0}) / 1000000)) -lt "$START_SECONDS" ] ||
     return 0
-  failed_at=$(read_property StateChangeTimestampMonotonic)
-  read -r uptime _ </proc/uptime
-  since=$(($(date +%s) - ${uptime%.*} + ${failed_at:-0} / 1000000 + 1))
-  changed=$(run_as_nobody 'find /etc -xdev -newerct "@$1" -printf x -quit 2>/dev/null' "$since" </dev/null)
+  failed_at=$(export TZ=UTC && read_property StateChangeTimestamp)
+  # The time is rounded down, and the edit that caused the failure can be in the same second.
+  since="$failed_at 1 second"
+  changed=$(run_as_nobody 'find /etc -xdev -newerct "$1" -printf x -quit 2>/dev/null' "$since" </dev/null)
   [ -n "$changed" ] || stage=start
 }
 
