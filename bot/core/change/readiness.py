@@ -7,6 +7,7 @@ queues. An open port is not enough: many servers open it long before they accept
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import pairwise
 from typing import Literal
 
 from bot.core.frozen_model import FrozenModel
@@ -127,18 +128,28 @@ def _has_accepted(states: Sequence[ListenerState]) -> bool:
     return has_shrunk or any(state.served or state.closed - first.closed for state in states)
 
 
-def list_serving_listeners(earlier: WorkloadState, later: WorkloadState) -> list[Listener]:
-    """The listeners that have served a client between two readings."""
-    return [
-        listener for listener, state in later.listeners.items() if _has_served(earlier.listeners.get(listener), state)
+def list_serving_listeners(*readings: WorkloadState) -> list[Listener]:
+    """The listeners that have served a client since the first reading."""
+    serving = [
+        listener
+        for reading in readings
+        for listener, state in reading.listeners.items()
+        if _has_served(readings[0].listeners.get(listener), state)
     ]
+    drained = [
+        listener
+        for earlier, later in pairwise(readings)
+        for listener, state in later.listeners.items()
+        if state.waiting < earlier.listeners.get(listener, state).waiting
+    ]
+    return list(dict.fromkeys([*serving, *drained]))
 
 
 def _has_served(earlier: ListenerState | None, later: ListenerState) -> bool:
     if earlier is None:
         return bool(later.served)
     newly_closed = later.closed - earlier.closed - earlier.served - earlier.half_closed
-    if later.served or newly_closed or later.waiting < earlier.waiting:
+    if later.served or newly_closed:
         return True
     # A short connection that the client closes leaves no socket behind, so only the counter shows it.
     if earlier.arrivals is None or later.arrivals is None or earlier.unread & later.unread:

@@ -39,6 +39,8 @@ MAX_VISITS = 2
 """Visits before a symptom counts as persistent or unknown: a queue needs time to drain, and a host to respond."""
 MAX_VISITS_WITHOUT_CLIENTS = 3
 """Clients may be backing off after an outage."""
+MAX_READINGS_WITHOUT_CLIENTS = 3
+"""Readings of the sockets after each visit. Each is a single moment, and can miss short connections."""
 MIN_WAIT_SECONDS = 10.0
 """The wait for readiness once the deadline has passed, as in a recheck. A healthy server may pause for a moment."""
 EVIDENCE_RETENTION = timedelta(days=30)
@@ -120,8 +122,13 @@ class Assessment:
 
     async def _find_relapse(self, watch: ReadinessWatch) -> SymptomState | None:
         """Read the workloads again, which also finds their clients. One that has gone down may still return in time."""
-        problem = await self._wait(watch) if await watch.find_outage() else None
-        return self._describe_problem(problem) if problem else None
+        for _ in range(MAX_READINGS_WITHOUT_CLIENTS):
+            if await watch.find_outage():
+                problem = await self._wait(watch)
+                return self._describe_problem(problem) if problem else None
+            if not watch.listeners or watch.list_serving():
+                break
+        return None
 
     async def _assess_request(self, watch: ReadinessWatch) -> SymptomState:
         if watch.listeners:

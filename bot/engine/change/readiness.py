@@ -117,12 +117,7 @@ class ReadinessWatch:
 
     def list_serving(self) -> list[Listener]:
         """The listeners that have served a client since the workloads became ready."""
-        return [
-            listener
-            for readings in self._readings.values()
-            for later in readings
-            for listener in list_serving_listeners(readings[0], later)
-        ]
+        return [listener for readings in self._readings.values() for listener in list_serving_listeners(*readings)]
 
     def describe(self) -> str:
         """What is known of workloads that are ready: "shop.service is accepting connections on :8000"."""

@@ -35,6 +35,8 @@ _PROBE_BY_KIND = {"container": "container_engine", "unit": "container_details"}
 _GENERATED_NAME = re.compile(r"[a-z]+_[a-z]+\d?")
 """Docker and Podman give an unnamed container another such name at each start."""
 _CLOSED_STATES = ("FIN-WAIT-2", "TIME-WAIT")
+_LLMNR_PORT = 5355
+"""systemd-resolved listens there by default, but its clients use UDP."""
 _ARRIVAL_COUNTERS = {"tcp": ("PassiveOpens",), "udp": ("UdpInDatagrams", "Udp6InDatagrams")}
 
 
@@ -130,6 +132,14 @@ def _is_for_clients(socket: _Socket) -> bool:
     is_query_socket = listener.protocol == "udp" and listener.port >= FIRST_EPHEMERAL_PORT
     is_reserved_port = listener.port != 0 and socket.process in PORT_RESERVERS
     return not (is_query_socket or is_reserved_port or listener.path.endswith(".tmp"))
+
+
+def _may_have_unseen_clients(socket: _Socket) -> bool:
+    """Logins and local connections leave sockets behind, so they can be subtracted from a counter. Others may not."""
+    listener = socket.listener
+    if listener.protocol != "tcp":
+        return True
+    return not (listener.is_loopback or socket.process in SSH_SERVERS or listener.port == _LLMNR_PORT)
 
 
 def _list_containers(unit: str, snapshot: Snapshot) -> set[str]:
@@ -248,11 +258,10 @@ class _Traffic:
         return frozenset(peer.peer for peer in peers if peer.service == socket.local) - {sockets.NO_PEER}
 
     def _count_arrivals(self, socket: _Socket) -> int | None:
-        """Logins and local connections leave sockets behind, so they can be subtracted. Other clients may not."""
         protocol = socket.listener.protocol
         is_shared = any(
             (other.namespace, other.listener.protocol) == (socket.namespace, protocol)
-            and not (protocol == "tcp" and (other.listener.is_loopback or other.process in SSH_SERVERS))
+            and _may_have_unseen_clients(other)
             for other in self.other_sockets
         )
         counters = self.snapshot.facts("tcp_ext")

@@ -48,6 +48,7 @@ async def apply_request(harness):
 
 RESULTS = {
     "it serves clients": ([SERVING], Effect.RESOLVED, "Value: old → new"),
+    "one reading shows a short connection": ([*[IDLE] * 7, SERVING, IDLE], Effect.RESOLVED, "Value: old → new"),
     "no client comes": ([IDLE], Effect.NOT_MEASURED, "unconfirmed: no client was seen"),
     "it never listens": ([STARTING], Effect.DOWN, "shop.service is not listening on :80"),
     "it never accepts": ([build_snapshot(QUEUED)], Effect.DOWN, "is not accepting clients on :80"),

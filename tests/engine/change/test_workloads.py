@@ -65,6 +65,7 @@ def test_a_socket_unit_listens_for_its_service():
 CLOSED = "tcp TIME-WAIT 0 0 10.0.0.1:80 10.0.0.9:40001 -"
 UNREAD = "tcp ESTAB 70 0 10.0.0.1:80 10.0.0.9:40001 shop[10]"
 SSHD = tcp("*:22", "sshd[5]")
+RESOLVED = tcp("*:5355", "systemd-resolve[4]")
 LOGINS = [f"tcp ESTAB 0 0 10.0.0.1:22 10.0.0.9:{port} sshd[6]" for port in (40002, 40003)]
 CLIENTS = {
     "nobody": ([], [], 0, False),
@@ -83,6 +84,7 @@ CLIENTS = {
     "the same port on another host": ([], ["tcp TIME-WAIT 0 0 10.0.0.1:40001 10.0.0.7:80 -"], 0, False),
     "short connections": ([SSHD], [SSHD], 9, True),
     "short connections, perhaps to another server": ([tcp("*:25", "exim[7]")], [tcp("*:25", "exim[7]")], 9, False),
+    "short connections, beside systemd-resolved": ([RESOLVED], [RESOLVED], 9, True),
     "one arrival, perhaps a login": ([SSHD], [SSHD], 1, False),
     "two arrivals": ([SSHD], [SSHD], 2, True),
     "logins": ([SSHD], [SSHD, *LOGINS], 2, False),
@@ -95,6 +97,11 @@ CLIENTS = {
 def test_only_its_own_served_clients_count(earlier, later, opens, is_serving):
     states = read(LISTENING, *earlier), read(LISTENING, *later, counters={"PassiveOpens": opens})
     assert bool(list_serving_listeners(*states)) == is_serving
+
+
+@pytest.mark.parametrize(("last", "is_serving"), [(LISTENING, True), (QUEUED, False)])
+def test_a_queue_may_fill_and_drain_after_the_first_reading(last, is_serving):
+    assert bool(list_serving_listeners(read(LISTENING), read(QUEUED), read(last))) == is_serving
 
 
 @pytest.mark.parametrize(
