@@ -67,8 +67,7 @@ def test_pending_fix_of_an_earlier_release_is_applied_after_the_upgrade(machine,
 
     assert result["state"] == "done", result
     assert machine.sh("sysctl -n net.core.somaxconn") == "4096"
-    was_migrated = "netdiag.db.schema-" in netdiag.controller.sh(f"ls {netdiag.directory}/state")
-    assert was_migrated == (commit not in (COMMITS["0.3.0"], COMMITS["0.4.0"], COMMITS["0.5.0"]))
+    assert "netdiag.db.schema-" in netdiag.controller.sh(f"ls {netdiag.directory}/state")
     assert netdiag.cli("audit", "verify").status == 0
 
 
