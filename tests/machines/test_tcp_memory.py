@@ -11,6 +11,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.machines.backlog_servers import SERVERS
+from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
 from tests.machines.guest import Guest
 from tests.machines.leaking_server import approve
@@ -53,11 +54,11 @@ def machine(controller: Machine, release: str) -> Iterator[Machine]:
 def test_the_server_that_exhausts_tcp_memory_is_named_and_restarted(machine: Machine, netdiag: Netdiag) -> None:
     limit = int(machine.sh("sysctl -n net.ipv4.tcp_mem").split()[2])
     command = [*machine.network.enter(), sys.executable, "-c", CLIENTS, machine.address]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as clients:
-        assert clients.stdout.readline() == "connected\n"
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as senders:
+        assert senders.stdout.readline() == "connected\n"
         machine.sh("systemctl kill --signal=STOP redis-server")
-        print(file=clients.stdin, flush=True)
-        assert clients.stdout.readline() == "sent\n"
+        print(file=senders.stdin, flush=True)
+        assert senders.stdout.readline() == "sent\n"
         machine.wait_until(f"[ $({USED_PAGES}) -ge {limit} ]")
 
         report = netdiag.diagnose(machine, "tcp-memory")
@@ -66,7 +67,8 @@ def test_the_server_that_exhausts_tcp_memory_is_named_and_restarted(machine: Mac
         assert findings["tcp-memory-exhausted"]["evidence"]["holders"].startswith("redis-server[")
         restart = [["systemctl", "restart", "redis-server.service"]]
         (fix,) = (proposal for proposal in report["proposals"] if proposal["commands"] == restart)
-        result = approve(netdiag, fix["change"])
+        with clients(machine, 8080, rate=2, **SERVERS["redis"].client):  # the senders never reconnect
+            result = approve(netdiag, fix["change"])
         assert (result["state"], result["effect"]) == ("done", "resolved"), result
         assert int(machine.sh(USED_PAGES)) < limit / 2
     assert machine.sh("redis-cli -p 8080 ping") == "PONG"
