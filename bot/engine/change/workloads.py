@@ -35,8 +35,8 @@ _PROBE_BY_KIND = {"container": "container_engine", "unit": "container_details"}
 _GENERATED_NAME = re.compile(r"[a-z]+_[a-z]+\d?")
 """Docker and Podman give an unnamed container another such name at each start."""
 _CLOSED_STATES = ("FIN-WAIT-2", "TIME-WAIT")
-_LLMNR_PORT = 5355
-"""systemd-resolved listens there by default, but its clients use UDP."""
+_LLMNR_LISTENER = ("systemd-resolve", 5355)
+"""systemd-resolved opens this TCP port by default, but LLMNR queries normally use UDP."""
 _ARRIVAL_COUNTERS = {"tcp": ("PassiveOpens",), "udp": ("UdpInDatagrams", "Udp6InDatagrams")}
 
 
@@ -139,7 +139,8 @@ def _may_have_unseen_clients(socket: _Socket) -> bool:
     listener = socket.listener
     if listener.protocol != "tcp":
         return True
-    return not (listener.is_loopback or socket.process in SSH_SERVERS or listener.port == _LLMNR_PORT)
+    is_llmnr = (socket.process, listener.port) == _LLMNR_LISTENER
+    return not (listener.is_loopback or socket.process in SSH_SERVERS or is_llmnr)
 
 
 def _list_containers(unit: str, snapshot: Snapshot) -> set[str]:

@@ -85,6 +85,7 @@ CLIENTS = {
     "short connections": ([SSHD], [SSHD], 9, True),
     "short connections, perhaps to another server": ([tcp("*:25", "exim[7]")], [tcp("*:25", "exim[7]")], 9, False),
     "short connections, beside systemd-resolved": ([RESOLVED], [RESOLVED], 9, True),
+    "another server on the LLMNR port": ([tcp("*:5355", "exim[7]")], [tcp("*:5355", "exim[7]")], 9, False),
     "one arrival, perhaps a login": ([SSHD], [SSHD], 1, False),
     "two arrivals": ([SSHD], [SSHD], 2, True),
     "logins": ([SSHD], [SSHD, *LOGINS], 2, False),
