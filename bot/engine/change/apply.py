@@ -117,7 +117,7 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
     output = await context.shell.run(
         host, program, deadline=host_program.max_duration(change, context.layout), max_bytes=MAX_RESPONSE_BYTES
     )
-    answer = interpret_output(output, nonce, change)
+    answer = _explain_slow_start(interpret_output(output, nonce, change), context.clock.now() - started)
     if isinstance(output, ProgramOutput) and output.timed_out and isinstance(answer, host_response.NoResponse):
         answer = host_response.InProgress(int(host_program.max_duration(change, context.layout)))
     if isinstance(answer, host_response.Applied):
@@ -129,6 +129,18 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
             if outage := await explain_known_outage(context, host, change.plan.workloads):
                 outcome = replace(outcome, reason=f"the service is down: {outage}; {outcome.reason}")
     return await store_outcome(context, intent_result, outcome)
+
+
+def _explain_slow_start(answer: host_response.HostResponse, duration: timedelta) -> host_response.HostResponse:
+    """The host cannot tell a delayed program from a wrong clock, but the bot has timed the request."""
+    seconds = round(duration.total_seconds())
+    if not isinstance(answer, host_response.RefusedOnHost) or answer.code != "clock" or seconds < START_WINDOW_SECONDS:
+        return answer
+    reason = (
+        f"it must start within {START_WINDOW_SECONDS} s, but the request took {seconds} s, so the host or its link is "
+        "overloaded; request the change again, or run its commands manually"
+    )
+    return replace(answer, reason=reason)
 
 
 async def _withhold_fix(context: ChangeContext, record: ChangeRecord, need: Need) -> ChangeRecord | Postponed:

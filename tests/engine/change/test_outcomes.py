@@ -82,6 +82,33 @@ async def test_change_that_outlasts_the_timeout_is_unknown_and_still_running(tmp
     await harness.shell.close()
 
 
+@pytest.mark.parametrize(
+    ("upload_seconds", "cause", "other_cause"),
+    [(45, "its link is overloaded", "clock"), (0, "clock is ahead", "link")],
+    ids=["slow upload", "wrong clock"],
+)
+async def test_a_slow_upload_is_not_reported_as_a_wrong_clock(
+    tmp_path: Path, upload_seconds: int, cause: str, other_cause: str
+) -> None:
+    harness = ChangeHarness(tmp_path)
+    harness.clock.ahead = -45
+
+    class DelayingShell(LocalShell):
+        async def run(self, *args: Any, **options: Any) -> ProgramOutput | HostFailure:
+            output = await super().run(*args, **options)
+            if self.sent[-1:] == ["apply"]:
+                harness.clock.ahead += upload_seconds
+            return output
+
+    harness.shell = DelayingShell(harness.host)
+    bot = harness.bot()
+    record = await bot.apply_one(await harness.propose_and_approve(bot))
+    assert not isinstance(record, Postponed)
+    assert (record.state, harness.host.write_count) == (ChangeState.FAILED, 0)
+    assert cause in record.reason
+    assert other_cause not in record.reason
+
+
 class TimeoutRecordingShell(LocalShell):
     """Records how long a new connection may take to confirm a change."""
 
