@@ -23,7 +23,7 @@ ADDRESSES = {"node-1": f"{SUBNET}.11", "node-2": f"{SUBNET}.12"}
 """node-1 runs the pods on this kernel. node-2 is a guest with IPVS, which runs only kube-proxy."""
 SERVICE_NETWORK = "10.96.0.0/16"
 GUEST_MODULES = Path("/usr/lib/uml/modules")
-TOOLS = ("micromamba", "mmdebstrap", "ip", "nsenter", "ssh")
+TOOLS = ("micromamba", "mmdebstrap", "ip", "nsenter", "ssh", "linux.uml")
 POLICY = {
     "people": {"operator": {"terminal": "root"}},
     "groups": {"on-call": ["operator"]},
@@ -108,6 +108,9 @@ class Cluster:
         result = self.netdiag(*args, "--format=json")
         assert result.stdout, result.stderr
         return json.loads(result.stdout)
+
+    def delete_store(self) -> None:
+        remove_tree(self.directory / ".local/state/netdiag")
 
     def write_inventory(self, *nodes: str, **sections: Any) -> None:
         defaults = {"user": "netdiag", "key": str(self.directory / "key")}

@@ -19,10 +19,17 @@ def cluster() -> Iterator[Cluster]:
         yield running_cluster
 
 
+@pytest.fixture(scope="session")
+def guest(cluster: Cluster) -> None:
+    """node-2, without kube-proxy. It is shared by several files, because it boots slowly."""
+    cluster.start_guest()
+
+
 @pytest.fixture
 def shop(cluster: Cluster) -> Iterator[Shop]:
     """The namespace with its healthy workloads. What a test adds is deleted afterwards."""
     cluster.write_inventory("node-1")
+    cluster.delete_store()  # netdiag would report the changes to an earlier test's pods as lost
     namespace = Shop(cluster)
     yield namespace
     if namespace.added:

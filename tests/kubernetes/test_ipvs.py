@@ -1,7 +1,6 @@
 """kube-proxy in IPVS mode, on a guest kernel. Its Services lead to the pods of node-1."""
 
 import re
-import shutil
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
@@ -17,10 +16,7 @@ WEB = f"{workloads.WEB}:80"
 
 
 @pytest.fixture(scope="module", autouse=True)
-def guest(cluster: Cluster) -> Iterator[None]:
-    if not shutil.which("linux.uml"):
-        pytest.skip("IPVS mode needs the Debian package user-mode-linux")
-    cluster.start_guest()
+def _kube_proxy(cluster: Cluster, guest: None) -> Iterator[None]:
     cluster.start_proxy("node-2", "ipvs")
     yield
     cluster.stop_proxy("node-2")

@@ -1,6 +1,7 @@
 """A visit to a node of a cluster with 5,000 Services. This runs last, because it leaves them behind."""
 
 import sys
+from collections.abc import Iterator
 
 import pytest
 
@@ -13,7 +14,7 @@ SERVICES = 5_000
 
 
 @pytest.fixture(scope="module", autouse=True)
-def many_services(cluster: Cluster) -> None:
+def many_services(cluster: Cluster, guest: None) -> Iterator[None]:
     for node in cluster.nodes:
         cluster.stop_proxy(node)
     cluster.kubectl("create", "namespace", "many")
@@ -21,6 +22,9 @@ def many_services(cluster: Cluster) -> None:
     cluster.start("proxy", programs() / "kubectl", "--kubeconfig=pki/super-admin.conf", "proxy")
     wait_until(lambda: "Starting" in (cluster.directory / "proxy.log").read_text(), "kubectl proxy")
     cluster.run(sys.executable, HERE / "workload.py", "create_services", str(SERVICES))
+    cluster.run("pkill", "-f", "kubectl .* proxy$")
+    yield
+    cluster.stop_proxy("node-1")
 
 
 def assert_services_are_read(cluster: Cluster, node: str) -> None:
@@ -40,8 +44,6 @@ def test_visit_reads_5000_services(cluster: Cluster, proxy_mode: str) -> None:
 
 def test_visit_reads_5000_services_with_ipvs(cluster: Cluster) -> None:
     """kube-proxy is too slow in the guest, so the same table and addresses are loaded directly."""
-    if "node-2" not in cluster.nodes:
-        pytest.skip("test_ipvs.py has not started the guest")
     cluster.stop_proxy("node-1")
     suffixes = [(high, 1 + low) for high, low in (divmod(number, 250) for number in range(SERVICES))]
     table = []
@@ -52,5 +54,6 @@ def test_visit_reads_5000_services_with_ipvs(cluster: Cluster) -> None:
         table.append(f"-A -t {address}:80 -s rr\n")
         table += [f"-a -t {address}:80 -r 10.244.{base + high}.{low}:8080 -m\n" for base in (100, 150)]
     cluster.run_on("node-2", "ipvsadm -R", stdin="".join(table))
+    cluster.run_on("node-2", "test -e /sys/class/net/kube-ipvs0 || ip link add kube-ipvs0 type dummy")
     cluster.run_on("node-2", "ip -batch -", stdin="".join(addresses))
     assert_services_are_read(cluster, "node-2")
