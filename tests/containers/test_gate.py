@@ -11,7 +11,7 @@ CLOSING_CLIENT_SCRIPT = f"""
 import socket
 for _ in range({LEAKED_SOCKETS}):
     with socket.create_connection(("127.0.0.1", 80)) as client:
-        client.sendall(b"GET / HTTP/1.0\\r\\n\\r\\n")
+        client.sendall(b"GET /export HTTP/1.0\\r\\n\\r\\n")
         client.recv(100)
 """
 SHORT_QUEUE = "net.core.somaxconn=128"

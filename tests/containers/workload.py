@@ -11,10 +11,13 @@ ANSWER = b"HTTP/1.0 200 OK\r\nContent-Length: 2\r\n\r\nok"
 LIFETIME_SECONDS = 1800
 
 
-def answer(client: socket.socket) -> None:
+def answer(client: socket.socket) -> bytes:
+    """Returns the request."""
+    request = b""
     with contextlib.suppress(OSError):
-        client.recv(4096)
+        request = client.recv(4096)
         client.sendall(ANSWER)
+    return request
 
 
 def listen(port: str, address: str = "") -> socket.socket:
@@ -41,12 +44,15 @@ def stall(port: str) -> None:
 
 
 def leak(port: str) -> None:
-    """Answers, but never closes a connection."""
+    """Answers every request, but does not close the connection after one for /export."""
     server = listen(port)
     leaked = []
     while True:
-        leaked.append(server.accept()[0])
-        answer(leaked[-1])
+        client = server.accept()[0]
+        if b"/export" in answer(client):
+            leaked.append(client)
+        else:
+            client.close()
 
 
 def get(host: str, port: str) -> None:
