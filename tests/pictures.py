@@ -18,6 +18,10 @@ PICTURES = {
         "tests/e2e/test_story.py::test_a_sweep_posts_a_digest_with_a_fix_that_includes_the_restart",
         "sweep.png",
     ),
+    "script.png": (
+        "tests/demo/slack/test_approval_cards.py::test_the_card_of_a_script_shows_its_command_description_and_user",
+        "script.png",
+    ),
 }
 """For each file in docs/images: the test that takes it, and the name of its screenshot."""
 PALETTE_SIZE = 128  # a quarter of the size, with no visible difference
