@@ -10,6 +10,7 @@ from bot.core.report.report import HostReport, Status
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from tests.lab.app import LabApp, get_proposal
+from tests.lab.tcp_client import tcp_client
 
 PLAYBOOK = "tcp-memory"
 
@@ -85,6 +86,7 @@ async def check_exhausted_memory_is_traced_to_its_process_and_freed(here: LabApp
 
         # the load that causes the kernel message keeps connecting to the server and would fill the memory again
         await here.fleet.sh("mem-1", ". /etc/netdiag-demo/load.sh; unload tcp-memory")
-        record = await here.approve_and_apply(get_proposal(report, "tcp-memory-exhausted", "service.restart"))
-        assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record.reason or record.effect_note
+        async with tcp_client(here.fleet, "client-3", "mem-1", 9000):
+            record = await here.approve_and_apply(get_proposal(report, "tcp-memory-exhausted", "service.restart"))
+        assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record.effect_note or record.reason
         assert await read_tcp_pages(here.fleet) < max_pages / 2

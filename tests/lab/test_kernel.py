@@ -13,6 +13,7 @@ from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from netdiag_demo.fleet.faults import FAULTS
 from tests.lab.session import LabSession, get_finding, get_proposal, open_session
+from tests.lab.tcp_client import tcp_client
 
 pytestmark = [
     pytest.mark.needs("fleet:kernel"),
@@ -216,7 +217,8 @@ async def test_full_conntrack_table_is_detected_and_its_limit_raised(kernel_lab:
         finding = get_finding(report, "conntrack-full")
         assert finding.evidence["limit"] == 64
         assert finding.evidence["dropped_per_second"] + finding.evidence["early_dropped_per_second"] > 0
-        record = await netdiag.apply_fix(report, "conntrack-full")
+        async with tcp_client(kernel_lab, "client-2", "lab-1", 80):  # the fault's datagrams go to a closed port
+            record = await netdiag.apply_fix(report, "conntrack-full")
         assert record.state is ChangeState.DONE, record.reason
         assert "a timeout of 30 s" in record.change.say
         assert int(await kernel_lab.sh("lab-1", "sysctl -n net.netfilter.nf_conntrack_max")) > 128
