@@ -209,8 +209,8 @@ findings:
         text: The netem qdisc on {q.device} is emulating a lossy or slow link.
       - text: Outgoing traffic exceeds what the transmit queue of {q.device} can send.
     explanation: >-
-      Packets are being queued faster than the qdisc can send them. Either a shaper's rate is too low, or the link is
-      saturated.
+      A qdisc drops packets when they are queued faster than it can send them: either a shaper's rate is too low, or
+      the link is saturated. A netem qdisc also drops them on purpose.
     past:
       count: q.drops
       of: q.packets
@@ -231,7 +231,10 @@ findings:
       - {run: "tc -s qdisc show dev {q.device}", netns: q.netns}
     manual_steps:
       - when: q.kind == "netem"
-        text: Unless a test is running, remove the netem qdisc
+        text: Check what it emulates. Unless a test is running, remove the netem qdisc
+        command: show qdiscs interface={q.device}
+        run: tc -s qdisc show dev {q.device}
+        netns: q.netns
       - when: q.kind != "netem"
         text: Check whether a shaper (tbf, htb, hfsc, cake) is limiting the rate, and raise the rate if it is too low
         command: show qdiscs interface={q.device}

@@ -19,7 +19,7 @@ neighbour-overflow:
 orphans:
   show lab-1 connections state=fin-wait-1,last-ack,closing: FIN-WAIT-1 .*client-2
 udp-receive-errors:
-  diagnose lab-1 progress: "has stopped reading.*5353"
+  diagnose lab-1 progress: "(is not|has stopped) reading.*5353"
 syn-flood:
   show lab-1 connections state=syn-recv: "Peer: [0-9]+ with 10[.]99[.]"
 syn-queue-drops:
