@@ -14,6 +14,8 @@ from bot.adapters.slack.views.blocks import bold_line, text_line
         ("web-1 and lb-02.example.org cannot reach db-1:5432.", ["web-1", "lb-02.example.org", "db-1:5432"]),
         ("A half-open UTF-8 connection to shop/web-0 is in CLOSE_WAIT, at 5 packets/s.", []),
         ("`reboot` *now* _please_ <!channel>", []),
+        ("On web-1, add `{name: net.core.somaxconn}` to the pod.", ["web-1"]),
+        ("One ` before somaxconn.", ["somaxconn"]),
     ],
 )
 def test_names_are_code_styled_and_the_text_is_unchanged(text: str, names: list[str]) -> None:

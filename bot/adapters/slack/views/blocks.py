@@ -188,21 +188,25 @@ _CODE_STYLED_NAME = re.compile(
     )(?![\w/@-]|\.\w)""",
     re.VERBOSE | re.ASCII,
 )
+_SNIPPET = re.compile(r"(`[^`]*`)")
+
+
+def _split_names(text: str) -> Iterator[tuple[str, bool]]:
+    """The parts of a text, and whether each is a name. A snippet in backticks is one literal, so it stays whole."""
+    # `split` puts what it captures at the odd indexes.
+    for index, segment in enumerate(_SNIPPET.split(text)):
+        parts = [segment] if index % 2 else _CODE_STYLED_NAME.split(segment)
+        yield from ((part, position % 2 == 1) for position, part in enumerate(parts) if part)
 
 
 def _style_names(element: Element) -> list[Element]:
     """Set names in code style. They are recognized by their shape, so no character of the text acts as markup."""
     if element["type"] != "text" or "style" in element:
         return [element]
-    runs = []
-    for index, part in enumerate(_CODE_STYLED_NAME.split(element["text"])):
-        if not part:
-            continue
-        run = element | {"text": part}
-        if index % 2:  # `split` puts the captured names at the odd indexes
-            run["style"] = {"code": True}
-        runs.append(run)
-    return runs
+    return [
+        element | {"text": part} | ({"style": {"code": True}} if is_name else {})
+        for part, is_name in _split_names(element["text"])
+    ]
 
 
 def text_line(*elements: Element | str) -> Element:
