@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from tests.status.team import IMPACT, Team, message_text, open_team
+from tests.support.waiting import async_wait_until
 
 
 @pytest.fixture
@@ -27,7 +28,7 @@ async def test_an_unknown_outcome_is_replaced_in_every_message_once_it_is_known(
         await team.pass_time(120)
         return bool(await team.changes("failed"))
 
-    await team.wait_until(has_failed)
+    await async_wait_until(has_failed)
     await team.wait_for_message(IMPACT, "Not fixed")
     await team.slack.wait_until(
         lambda: not any("unknown" in message_text(message).lower() for message in team.messages())
