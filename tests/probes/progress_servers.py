@@ -14,6 +14,7 @@ import signal
 import socket
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 from contextlib import suppress
@@ -172,9 +173,9 @@ def wait_in_request(wait):
 
 
 def wait_for_file_lock():
-    path = f"/proc/self/fd/{os.memfd_create('lock')}"
-    for _ in range(2):
-        fcntl.flock(os.open(path, os.O_RDONLY), fcntl.LOCK_EX)
+    with tempfile.TemporaryFile() as file:
+        for _ in range(2):
+            fcntl.flock(os.open(f"/proc/self/fd/{file.fileno()}", os.O_RDONLY), fcntl.LOCK_EX)
 
 
 def wait_for_reply():
