@@ -267,9 +267,12 @@ def test_a_sweep_posts_a_digest_with_a_fix_that_includes_the_restart(
     expect(digest).to_contain_text("restart nginx", timeout=2 * TIMEOUT_MS)
     digest.get_by_role("button", name="view thread").click()
     expect(thread(page)).to_contain_text("service nginx restart", timeout=TIMEOUT_MS)
-    assert_fits_on_phone(page, screenshot_dir, "digest", thread(page).locator("[data-ts]").first)
+    digest = thread(page).locator("[data-ts]").first
+    # Incomplete checks are listed after the problems, and a busy host sometimes has one.
+    last_problem = digest.get_by_role("listitem").filter(has_text="is leaking sockets").last
+    assert_fits_on_phone(page, screenshot_dir, "digest", digest.get_by_role("heading"), last_problem)
     if screenshot_dir:
-        screenshot_thread(page, thread(page).locator("[data-ts]").first, screenshot_dir / "sweep.png")
+        screenshot_thread(page, digest, screenshot_dir / "sweep.png")
 
 
 def diagnose_and_open_card(page: Page, demo: Demo) -> Locator:
