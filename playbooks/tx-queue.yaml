@@ -231,7 +231,7 @@ findings:
       - {run: "tc -s qdisc show dev {q.device}", netns: q.netns}
     manual_steps:
       - when: q.kind == "netem"
-        text: Check what it emulates. Unless a test is running, remove the netem qdisc
+        text: Check what the netem qdisc emulates, and remove it unless a test is running
         command: show qdiscs interface={q.device}
         run: tc -s qdisc show dev {q.device}
         netns: q.netns
