@@ -17,6 +17,7 @@ COMMITS = {
     "0.3.0": "fa64b8e7",
     "0.4.0": "517cfc4b",
     "0.5.0": "ba939e44",
+    "0.6.0": "78568f31",
 }
 POLICY = """
 people: {alice: {terminal: alice}, bob: {terminal: bob}}
@@ -67,14 +68,15 @@ def test_pending_fix_of_an_earlier_release_is_applied_after_the_upgrade(machine,
 
     assert result["state"] == "done", result
     assert machine.sh("sysctl -n net.core.somaxconn") == "4096"
-    assert "netdiag.db.schema-" in netdiag.controller.sh(f"ls {netdiag.directory}/state")
+    was_migrated = "netdiag.db.schema-" in netdiag.controller.sh(f"ls {netdiag.directory}/state")
+    assert was_migrated == (commit != COMMITS["0.6.0"])
     assert netdiag.cli("audit", "verify").status == 0
 
 
 @pytest.mark.parametrize("upgraded", ["gate", "bot"])
 def test_an_overflow_is_fixed_while_only_one_side_is_upgraded(controller, machine, upgraded):
     netdiag = Netdiag(controller)
-    netdiag.program = extract_program(COMMITS["0.5.0"])
+    netdiag.program = extract_program(COMMITS["0.6.0"])
     netdiag.add(machine, gate=True)
     machine.write(LIMITS, RULES)
     if upgraded == "gate":

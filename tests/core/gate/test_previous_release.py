@@ -20,7 +20,7 @@ from bot.probes._variants import VARIANT_BY_LABEL
 from tests.fakes.gate import GateHost, install_released_gate
 
 pytestmark = pytest.mark.needs("namespaces", "git", "ip", "ss")
-COMMITS = {"0.5.0": "ba939e44", "0.4.0": "517cfc4b", "0.3.0": "fa64b8e7"}
+COMMITS = {"0.6.0": "78568f31", "0.5.0": "ba939e44", "0.4.0": "517cfc4b", "0.3.0": "fa64b8e7"}
 HOST = Host(name="web-1", address="127.0.0.1", gate=True)
 PROBES = probes.catalog()
 OWN_HOST = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
@@ -78,7 +78,7 @@ async def test_a_path_trace_gets_the_facts_of_its_probes(gate):
     assert list_failures(snapshot) == {}
 
 
-@pytest.mark.parametrize("release", ["0.5.0", "0.4.0"], indirect=True)
+@pytest.mark.parametrize("release", ["0.6.0", "0.5.0", "0.4.0"], indirect=True)
 async def test_leads_get_the_sysctls(gate):
     snapshot = await Observer(GateShell(gate), SystemClock(), PROBES).run_probe(HOST, sysctls.select_namespaces([]))
     (namespace,) = snapshot.facts("all_sysctls").namespaces.values()
@@ -86,7 +86,7 @@ async def test_leads_get_the_sysctls(gate):
 
 
 @pytest.mark.parametrize("label", VARIANT_BY_LABEL)
-@pytest.mark.parametrize("release", ["0.5.0", "0.4.0"], indirect=True)
+@pytest.mark.parametrize("release", ["0.6.0", "0.5.0", "0.4.0"], indirect=True)
 async def test_a_variant_is_replaced_by_that_of_the_previous_gate(gate, release, label):
     shell = GateShell(gate)
     snapshot = await Observer(shell, SystemClock(), PROBES).run_probe(HOST, VARIANT_BY_LABEL[label])
@@ -131,6 +131,6 @@ async def test_a_gate_without_show_reads_its_tables_completely(gate, topic):
 @pytest.mark.parametrize(
     ("topic", "match"), [("connections", "not 22"), ("sockets", ""), ("queues", ""), ("routes", ""), ("ipvs-table", "")]
 )
-@pytest.mark.parametrize("release", ["0.5.0", "0.4.0"], indirect=True)
+@pytest.mark.parametrize("release", ["0.6.0", "0.5.0", "0.4.0"], indirect=True)
 async def test_show_uses_the_probes_of_the_previous_gate(gate, topic, match):
     assert (await read_topic(gate, topic, match)).unread == ()
