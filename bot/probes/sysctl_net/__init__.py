@@ -8,6 +8,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.core.ephemeral_ports import PORT_RANGE_KEY, RESERVED_PORTS_KEY, EphemeralPorts, parse_ephemeral_ports
 from bot.core.errors import RequestError
 from bot.core.sysctl_key import swap_separators
 from bot.core.text import sanitize_text
@@ -71,6 +72,12 @@ class SysctlFacts(Facts):
     namespaces: dict[str, dict[str, str]]
     """Values by namespace id and dotted key, with single spaces. Apart from the host's, a namespace is included only if
     it shows signs of trouble and this user may enter it. Keys that a namespace does not have are left out."""
+
+
+def find_ephemeral_ports(facts: object, netns: str) -> EphemeralPorts:
+    """The range of a namespace, from this probe's facts. `USUAL_PORTS` if it was not read."""
+    values = facts.namespaces.get(netns, {}) if isinstance(facts, SysctlFacts) else {}
+    return parse_ephemeral_ports(values.get(PORT_RANGE_KEY, ""), values.get(RESERVED_PORTS_KEY, ""))
 
 
 BUSY_SOCKET_COUNT = 1000
