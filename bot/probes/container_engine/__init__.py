@@ -1,7 +1,7 @@
 """Reads the state of Docker and Podman: containers with their names, networks and published ports.
 
-Docker's containers are read from its state files, and its networks from the daemon. Root's Podman is asked with its own
-command. A rootless Podman is never run: its files are read with the privileges of its user.
+Docker's containers are read from its state files, and its networks and health verdicts from the daemon. Root's Podman
+is asked with its own command. A rootless Podman is never run: its files are read with the privileges of its user.
 """
 
 import re
@@ -26,7 +26,7 @@ MAX_USER_BYTES = 49_152
 GATHER = Gather((), extra_script=read_script(__name__, "find_engines.sh"), awk=read_script(__name__, "gather.awk"))
 
 
-def build_reader(container_paths: str) -> str:
+def build_reader(container_paths: str, health_paths: str = "") -> str:
     """sh: prints these values of each container of the engines in `$PLAN`. It needs `UNPRIVILEGED`."""
     return FIND_DOCKERD + read_script(
         __name__,
@@ -40,6 +40,7 @@ def build_reader(container_paths: str) -> str:
         MAX_USER_BYTES=MAX_USER_BYTES,
         NAME_PATHS=records.NAME_PATHS,
         CONTAINER_PATHS=container_paths,
+        HEALTH_PATHS=health_paths,
         NETWORK_PATHS=records.NETWORK_PATHS,
         SETTING_PATHS=records.SETTING_PATHS,
         PICK_VALUES=read_script(__name__, "pick.awk"),
@@ -49,12 +50,12 @@ def build_reader(container_paths: str) -> str:
     )
 
 
-SCRIPT = UNPRIVILEGED + build_reader(records.CONTAINER_PATHS)
+SCRIPT = UNPRIVILEGED + build_reader(records.CONTAINER_PATHS, records.HEALTH_PATHS)
 
 _ENGINE_OR_UID = re.compile(r"docker|podman|[1-9][0-9]{0,9}")
 _USER = re.compile(r"[A-Za-z_][A-Za-z0-9_.@-]{0,63}")
 _NAMESPACE = re.compile(r"netns ([0-9]{1,10}) ([0-9]{1,20})")
-_RECORD_KINDS = ("name", "container", "network", "settings")
+_RECORD_KINDS = ("name", "container", "network", "settings", "health")
 _PROBLEM_BY_STATE = {
     "hung": f"did not answer within {WAIT_SECONDS} s",
     "stopped": "is not running, so its networks were not read",
@@ -165,7 +166,10 @@ def _build_engine(source: str, listing: _Listing, user_by_uid: dict[str, str]) -
 def _list_containers(listing: _Listing, engine: Engine, netns_by_pid: dict[str, str]) -> list[Container]:
     """Podman's storage also lists the containers of image builds, so it counts only if there is nothing better."""
     kinds = ("container",) if engine.state == "ok" else ("name", "container")
-    containers = (records.build_container(record, engine, netns_by_pid) for record in listing.list_records(*kinds))
+    health_by_id = records.index_health(listing.list_records("health"))
+    containers = (
+        records.build_container(record, engine, netns_by_pid, health_by_id) for record in listing.list_records(*kinds)
+    )
     by_id = {container.id: container for container in containers if container}
     if listing.is_snap and engine.engine == "docker":
         by_id = {key: container.model_copy(update=dict(SNAP_LAYOUT)) for key, container in by_id.items()}

@@ -9,6 +9,7 @@ from bot.core.visit.probe import Facts, PartialFacts
 from bot.core.visit.units import Seconds
 
 EngineName = Literal["docker", "podman"]
+Health = Literal["", "starting", "healthy", "unhealthy"]
 _SIGTERM_STATUS = 143
 _ORCHESTRATED_NAMES = {
     "Kubernetes": r"k8s_.+_[0-9]+",
@@ -123,6 +124,12 @@ class Container(DockerLayout, OfEngine):
     """Whether it was stopped with the engine's `stop` command."""
     finished: Seconds[float | None] = None
     """When its last run ended, in Unix seconds by the host's clock; null if none has."""
+    restarts: int | None = None
+    """Restarts by its restart policy, also after a clean exit. The engine's `start` and `restart` commands reset it,
+    and so does a reboot or a restart of dockerd that starts the container again. `stop` does not."""
+    health: Health = ""
+    """The verdict of its health check; empty if it has none, is not running, or the verdict was not read. Both engines
+    reset it to "starting" at every start, also an automatic one."""
 
     def was_stopped(self) -> bool:
         """Whether it is down after the engine's `stop`, or after a SIGTERM, which is how a unit stops it."""

@@ -54,6 +54,18 @@ read_docker_containers() (
   [ -z "$files" ] || pick_values container "$CONTAINER_PATHS" $files || echo partial
 )
 
+# Prints the status of Docker's running containers that have a health check. A failure leaves the engine's state as it is.
+read_docker_health() {
+  if command -v curl >/dev/null; then
+    set -- curl -q -s --noproxy '*' --unix-socket /run/docker.sock -G http://docker/containers/json \
+      --data-urlencode 'filters={"health":["starting","healthy","unhealthy"]}'
+  else
+    set -- docker -H unix:///run/docker.sock ps --no-trunc --format '[{"Id":"{{.ID}}","Status":"{{.Status}}"}]' \
+      -f health=starting -f health=healthy -f health=unhealthy
+  fi
+  query_engine health "$HEALTH_PATHS" "$@" | sed '/^state /d'
+}
+
 # Prints Docker's containers, settings, networks and state.
 read_docker() {
   find_dockerd
@@ -79,7 +91,9 @@ read_docker() {
     set -- sh -c 'ids=$(timeout -s KILL "$1" $2 ls -q) && exec $2 inspect $ids' sh "$WAIT_SECONDS" \
       'docker -H unix:///run/docker.sock network'
   fi
-  query_engine network "$NETWORK_PATHS" "$@" && echo 'state ok'
+  query_engine network "$NETWORK_PATHS" "$@" || return
+  echo 'state ok'
+  [ -z "$HEALTH_PATHS" ] || read_docker_health
 }
 
 # Prints the contents of a user's Podman storage.

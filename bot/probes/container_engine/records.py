@@ -11,7 +11,7 @@ from datetime import datetime
 from typing import Literal
 
 from bot.probes._shared.cgroup import SHORT_ID_LENGTH
-from bot.probes.container_engine.facts import Attachment, Container, Engine, Network, PublishedPort, Subnet
+from bot.probes.container_engine.facts import Attachment, Container, Engine, Health, Network, PublishedPort, Subnet
 
 Record = Mapping[tuple[str, ...], str]
 """The values of one JSON object by their paths."""
@@ -25,8 +25,9 @@ CONTAINER_PATHS = (
     "|NetworkSettings (Networks [^ ]+ (NetworkID|IPAddress|GlobalIPv6Address|Aliases "
     f"[0-9]+)|Ports {_PORT_BINDING_PATH})"
     f"|HostConfig (NetworkMode|RestartPolicy Name|Dns [0-9]+|PortBindings {_PORT_BINDING_PATH})"
-    "|State (ExitCode|OOMKilled|FinishedAt|StoppedByUser)|HasBeenManuallyStopped"
+    "|State (ExitCode|OOMKilled|FinishedAt|StoppedByUser|Health(check)? Status)|HasBeenManuallyStopped|RestartCount"
 )
+HEALTH_PATHS = "Id|Status"
 NETWORK_PATHS = (
     "Id|[Nn]ame|[Dd]river|[Ii]nternal|[Ll]abels "
     f"{_COMPOSE_LABEL_PREFIX}.(project|network)|IPAM Config [0-9]+ (Subnet|Gateway)"
@@ -40,10 +41,18 @@ _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,127}")
 _NUMBER = re.compile(r"[0-9]{1,9}")
 _PORT = re.compile(r"([0-9]{1,5})/(tcp|udp|sctp)")
 _BOOLEANS = {"true": True, "false": False}
+_HEALTH_BY_STATUS: Mapping[str, Health] = {"starting": "starting", "healthy": "healthy", "unhealthy": "unhealthy"}
 _MODES_WITHOUT_NETWORKS = ("host", "none", "container", "pasta", "slirp4netns")
 
 
-def build_container(record: Record, engine: Engine, netns_by_pid: Mapping[str, str]) -> Container | None:
+def index_health(listed: Iterable[Record]) -> dict[str, str]:
+    """The verdicts in Docker's list of containers, by ID. A status reads "Up 3 hours (health: starting)"."""
+    return {_get(record, "Id"): _get(record, "Status").rpartition("?")[2].strip("()") for record in listed}
+
+
+def build_container(
+    record: Record, engine: Engine, netns_by_pid: Mapping[str, str], health_by_id: Mapping[str, str]
+) -> Container | None:
     """Build a container from `inspect`, or from its entry in Podman's storage. None if it has no valid ID."""
     container_id = _value_if_valid(_ID, _get(record, "ID") or _get(record, "Id") or _get(record, "id"))
     if not container_id:
@@ -53,6 +62,12 @@ def build_container(record: Record, engine: Engine, netns_by_pid: Mapping[str, s
     mode, _, network_owner_id = _get(record, "HostConfig", "NetworkMode").partition(":")
     has_networks = mode not in _MODES_WITHOUT_NETWORKS
     exit_code = _value_if_valid(_NUMBER, _get(record, "State", "ExitCode"))
+    restarts = _value_if_valid(_NUMBER, _get(record, "RestartCount"))
+    state = _read_state(record)
+    if engine.engine == "docker":  # since version 26, its state files have an outdated verdict
+        health = health_by_id.get(container_id, "")
+    else:  # the second key is that of Podman 3
+        health = _get(record, "State", "Health", "Status") or _get(record, "State", "Healthcheck", "Status")
     return Container(
         engine=engine.engine,
         user=engine.user,
@@ -60,7 +75,7 @@ def build_container(record: Record, engine: Engine, netns_by_pid: Mapping[str, s
         id=container_id,
         name=name,
         label=make_label(name, engine.user),
-        state=_read_state(record),
+        state=state,
         pid=_read_number(_get(record, "State", "Pid")),
         netns=netns_by_pid.get(_get(record, "State", "Pid"), ""),
         project=_value_if_valid(_NAME, _get(record, "Config", "Labels", f"{_COMPOSE_LABEL_PREFIX}.project")),
@@ -77,6 +92,8 @@ def build_container(record: Record, engine: Engine, netns_by_pid: Mapping[str, s
             _get(record, "HasBeenManuallyStopped") or _get(record, "State", "StoppedByUser")
         ),
         finished=_read_time(_get(record, "State", "FinishedAt")),
+        restarts=int(restarts) if restarts else None,
+        health=_HEALTH_BY_STATUS.get(health, "") if state == "running" else "",
     )
 
 

@@ -46,6 +46,9 @@ class Unit(Facts):
     """Whether systemd reports a successful start without waiting for it to be ready (`Type=simple`, `exec`, `idle`)."""
     stopping: bool = False
     """Whether systemd is stopping it (ActiveState is "deactivating")."""
+    restarts: int | None = None
+    """Automatic restarts (NRestarts), also after a clean exit; null if not reported, as before systemd 235. A manual
+    start or restart, `systemctl reset-failed` and a reboot reset it."""
 
 
 class SocketUnit(Facts):
@@ -173,6 +176,7 @@ def _parse_unit(block: str) -> Unit | SocketUnit | None:
         kills_children=values.get("KillMode") not in ("process", "none"),
         starts_unchecked=values.get("Type") in ("simple", "exec", "idle"),
         stopping=values.get("ActiveState") == "deactivating",
+        restarts=parse_number(values["NRestarts"]) if values.get("NRestarts") else None,
     )
 
 

@@ -10,7 +10,7 @@ case $manager in
   systemd)
     systemctl --no-pager show '*.service' '*.socket' -p Id -p ActiveState -p MainPID -p InvocationID \
       -p ActiveEnterTimestampMonotonic -p CanReload -p Listen -p Backlog -p Triggers -p Accept \
-      -p Type -p KillMode -p RefuseManualStart -p RefuseManualStop 2>/dev/null || echo unread
+      -p Type -p KillMode -p RefuseManualStart -p RefuseManualStop -p NRestarts 2>/dev/null || echo unread
     echo
     echo ---
     grep -sHE '^(0:|[0-9]+:name=systemd):.*\.service' /proc/[0-9]*/cgroup | grep -v ':/user\.slice/'

@@ -1,6 +1,6 @@
 # Prints the containers in Podman's SQLite database, db.sql in the current directory, as a JSON list in the format of
 # `podman inspect`. `config` and `state` are the two JSON documents that Podman stores for each container.
-import json, sqlite3, sys
+import json, os, sqlite3, sys
 
 STATES = {3: "running", 5: "paused"}
 MAX_PORTS_PER_RANGE = 64
@@ -36,6 +36,17 @@ def list_networks(config, state):
     return networks
 
 
+def read_health(state):
+    """The verdict of the health check, which Podman keeps beside the runtime directory. None if it cannot be read."""
+    try:
+        path = os.path.join(os.path.dirname(state["runDir"]), "healthcheck.log")
+        if os.path.isfile(path):
+            with open(path, encoding="utf-8") as log:
+                return json.load(log)["Status"]
+    except (OSError, KeyError, ValueError):  # Podman rewrites the file in place
+        return None
+
+
 def inspect(config, state):
     """The fields of `podman inspect` that netdiag reads."""
     status = STATES.get(state["state"], "stopped")
@@ -52,6 +63,7 @@ def inspect(config, state):
         "Name": config["name"],
         "Path": command[0],
         "Args": command[1:],
+        "RestartCount": state.get("restartCount", 0),
         "State": {
             "Running": status == "running",
             "Paused": status == "paused",
@@ -60,6 +72,7 @@ def inspect(config, state):
             "OOMKilled": state.get("oomKilled", False),
             "StoppedByUser": state.get("stoppedByUser", False),
             "FinishedAt": state.get("finishedTime"),
+            "Health": {"Status": read_health(state) if config.get("healthcheck") else None},
         },
         "Config": {"Labels": config.get("labels")},
         "NetworkSettings": {"Networks": list_networks(config, state), "Ports": active_ports},

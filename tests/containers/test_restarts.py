@@ -1,0 +1,51 @@
+"""Restart counts and health verdicts are those of the real engines, and are reset when the facts say so."""
+
+from bot.core.visit.probe import Reading
+from bot.core.visit.recording import load_recording
+from bot.probes import container_engine
+from tests.containers.engine import Engine
+from tests.machines.controller import Netdiag
+from tests.support.waiting import wait_until
+
+HEALTH_CHECK = "--health-cmd 'test -e /srv/healthy' --health-interval 1s --health-retries 1"
+
+
+def read_states(engine: Engine, netdiag: Netdiag) -> dict[str, tuple[int | None, str]]:
+    """The restarts and health of each container."""
+    recording = load_recording(netdiag.cli("record", engine.machine.name, "containers", "--raw").stdout)
+    facts = container_engine.parse([Reading(recording.probes["container_engine"][-1].text)], {})
+    assert facts.unseen == []
+    return {container.name: (container.restarts, container.health) for container in facts.containers}
+
+
+def wait_for(engine: Engine, container: str, state: str) -> None:
+    template = "{{.RestartCount}} {{.State.Health.Status}}"
+    wait_until(lambda: engine.inspect(container, template) == state, f"{container} to be {state}", seconds=60)
+
+
+def test_restarts_and_health_follow_the_engine(engine: Engine, netdiag: Netdiag) -> None:
+    engine.start("plain", "serve 80")
+    engine.start("shop", "serve 80", f"--restart always {HEALTH_CHECK} --health-start-period 1h")
+    engine.start("sick", "serve 80", "--health-cmd false --health-interval 1s --health-retries 1")
+    wait_for(engine, "sick", "0 unhealthy")
+    assert read_states(engine, netdiag) == {"plain": (0, ""), "shop": (0, "starting"), "sick": (0, "unhealthy")}
+
+    engine.machine.sh("touch /srv/healthy")
+    wait_for(engine, "shop", "0 healthy")
+    assert read_states(engine, netdiag)["shop"] == (0, "healthy")
+
+    engine.machine.sh("mv /usr/bin/curl /usr/bin/curl.off")
+    assert read_states(engine, netdiag)["shop"] == (0, "healthy")
+
+    engine.cli("pause shop")
+    assert read_states(engine, netdiag)["shop"] == (0, "")
+    engine.cli("unpause shop")
+
+    engine.machine.sh(f"kill -KILL {engine.inspect('shop', '{{.State.Pid}}')}; rm /srv/healthy")
+    wait_for(engine, "shop", "1 starting")
+    assert read_states(engine, netdiag)["shop"] == (1, "starting")
+
+    engine.cli("stop -t 0 shop")
+    assert read_states(engine, netdiag)["shop"] == (1, "")
+    engine.cli("start shop")
+    assert read_states(engine, netdiag)["shop"] == (0, "starting")
