@@ -146,6 +146,7 @@ PROBES_WITHOUT_NAMES = frozenset({
     "flow_idle", "unit_failures",  # addresses, numbers and fixed phrases
     "flow_holders",  # as unread_sockets
     "flow_conntrack",  # fixed words
+    "answered_clients",  # addresses and ports
 })  # fmt: skip
 _FILE = re.compile(r"/proc/\d+/(?:task/\d+/)?(?:stat|comm):")
 

@@ -6,6 +6,9 @@
 # only needs the precision of a double. `proc_net` has the files that the program reads from /proc/net.
 
 # Listings
+- program: function without_interface
+  input: "Recv-Q Send-Q\n0 9 *:80 *:*\nevents\nUNCONN 0 0 [fe80::1]%a:b:80 [fe80::2]:7\n\t bytes_acked:<N> bytes_received:<N>"
+  output: "answered [fe80::1]:80 [fe80::2]:7"
 - {program: 'add_holder(substr', input: "9 3 socket:[<N>]\n7 3 socket:[<N>]\n\nESTAB <N> ino:<N> sk:1", output: "ESTAB <N> owner:7 holders:9,7 ino:<N> sk:1"}
 - program: function enter(is_list)
   vars: {kind: container, wanted: "State Pid|Name|Ports [0-9]+"}

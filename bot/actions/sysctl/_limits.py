@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from bot.core.ephemeral_ports import DEFAULT_PORTS
 from bot.core.report.report import Risk
 
 
@@ -218,7 +219,7 @@ SAFE_RANGES: tuple[SafeRange, ...] = (
 
 STRICT_RP_FILTER = ("net.ipv4.conf.*.rp_filter", "1")
 MIN_EPHEMERAL_PORTS = 10_000
-FIRST_EPHEMERAL_PORT = 32_768
+FIRST_EPHEMERAL_PORT = DEFAULT_PORTS.start
 MIN_BUFFER_BYTES = (4_096, 16_384, 262_144)
 """The lowest values of tcp_rmem and tcp_wmem in bytes. The last limits throughput to 42 Mbit/s at an RTT of 50 ms."""
 MAX_BUFFER_BYTES = (1_048_576, 16_777_216, 536_870_912)

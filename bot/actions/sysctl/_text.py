@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
+from bot.core.ephemeral_ports import PORT_RANGE_KEY
 from bot.core.sysctl_key import find_interface
 
 MEMORY_LIMIT_KEYS = ("net.ipv4.tcp_mem", "net.ipv4.udp_mem")
 BUFFER_SIZE_KEYS = ("net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem")
-PORT_RANGE_KEY = "net.ipv4.ip_local_port_range"
 SOMAXCONN = "net.core.somaxconn"
 _MB = 1_000_000
 _PSEUDO_INTERFACE_LABELS = {"all": "all interfaces", "default": "new interfaces"}

@@ -23,13 +23,13 @@ from bot.actions.sysctl._limits import (
 from bot.actions.sysctl._text import (
     BUFFER_SIZE_KEYS,
     MEMORY_LIMIT_KEYS,
-    PORT_RANGE_KEY,
     ValueText,
     describe_choice,
     find_memory_limit,
     find_value_texts,
     format_size,
 )
+from bot.core.ephemeral_ports import PORT_RANGE_KEY
 from bot.core.report.report import Risk
 from bot.core.sysctl_key import TUNING_KEYS
 from bot.probes.sockstat import SockstatFacts

@@ -10,11 +10,11 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Literal
 
+from bot.core.ephemeral_ports import USUAL_PORTS, PortKind
 from bot.core.frozen_model import FrozenModel
 from bot.core.text import format_first_names
 
 NOT_RUNNING = "is not running"
-FIRST_EPHEMERAL_PORT = 32768
 MIN_ARRIVALS = 2
 """One connection in a namespace's counter could be netdiag's own login."""
 
@@ -30,15 +30,26 @@ class Listener(FrozenModel):
     is_loopback: bool = False
     container: str = ""
     """Set if the workload is a unit that runs this container."""
+    port_kind: PortKind | None = None
+    """By the range of its namespace when it was read. Baselines of 0.6.0 do not have it."""
 
     def __str__(self) -> str:
         name = self.path or (f"UDP :{self.port}" if self.protocol == "udp" else f":{self.port}")
         return f"{name} in {self.container}" if self.container else name
 
     @property
+    def kind(self) -> PortKind:
+        return "ephemeral" if self.protocol == "unix" else self.port_kind or USUAL_PORTS.classify(self.port)
+
+    @property
     def may_move(self) -> bool:
         """Whether the server may choose another port or path at each start, as a JVM does for RMI."""
-        return self.protocol == "unix" or self.port >= FIRST_EPHEMERAL_PORT
+        return self.kind != "fixed"
+
+    def stands_for(self, earlier: "Listener") -> bool:
+        """Whether this is the earlier listener again, for at least the same clients."""
+        is_same = (self.protocol, self.port, self.path) == (earlier.protocol, earlier.port, earlier.path)
+        return is_same and self.container == earlier.container and (earlier.is_loopback or not self.is_loopback)
 
 
 class Baseline(FrozenModel):
@@ -62,7 +73,7 @@ class ListenerState:
     waiting: int = 0
     """Connections in its accept queue, or unread bytes for UDP."""
     served: frozenset[str] = frozenset()
-    """The peers of the open connections that the service has accepted and read."""
+    """The peers of the open connections that the service has accepted and read, and of some it has just answered."""
     unread: frozenset[str] = frozenset()
     """The peers of the connections with unread data."""
     half_closed: frozenset[str] = frozenset()
@@ -82,16 +93,27 @@ class WorkloadState:
     instance: str
     """Changes with each start. Empty if it is not running."""
     listeners: Mapping[Listener, ListenerState] = field(default_factory=dict)
+    senders: frozenset[Listener] = frozenset()
+    """The UDP sockets that appear to be for its own queries, logs or metrics. They need not come back."""
 
 
 def list_missing_listeners(baseline: Baseline, state: WorkloadState) -> list[Listener]:
-    new_listeners = [listener for listener in state.listeners if listener not in baseline.listeners]
-    replacements = Counter(listener.protocol for listener in new_listeners if listener.may_move)
+    sockets = [*state.listeners, *state.senders]
+    gone = [earlier for earlier in baseline.listeners if not any(socket.stands_for(earlier) for socket in sockets)]
+    earlier_ports = {
+        (earlier.protocol, earlier.port, earlier.path, earlier.container) for earlier in baseline.listeners
+    }
+    replacements = Counter(
+        socket.protocol
+        for socket in sockets
+        if socket.may_move and (socket.protocol, socket.port, socket.path, socket.container) not in earlier_ports
+    )
+    # A server needs one port that its clients know. If none has returned, an ambiguous TCP port may be that one.
+    has_known_port = any(earlier.port and earlier not in gone for earlier in baseline.listeners)
     missing = []
-    for listener in baseline.listeners:
-        if listener in state.listeners or listener.model_copy(update={"is_loopback": False}) in state.listeners:
-            continue
-        if listener.may_move and replacements[listener.protocol]:
+    for listener in sorted(gone, key=lambda item: item.kind == "ambiguous"):
+        is_main_port = (listener.protocol, listener.kind) == ("tcp", "ambiguous") and not has_known_port
+        if listener.may_move and not is_main_port and replacements[listener.protocol]:
             replacements[listener.protocol] -= 1
         else:
             missing.append(listener)

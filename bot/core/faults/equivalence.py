@@ -2,6 +2,7 @@
 
 import re
 
+from bot.core.ephemeral_ports import USUAL_PORTS
 from bot.core.faults.fault import CHANGE_LOST, SETTING_CHANGED, Fault
 from bot.core.hosts.address import is_internal
 from bot.core.hosts.destination import read_destination
@@ -9,7 +10,6 @@ from bot.core.report.subject import CAUSE, CLIENT_KEYS, CONTAINER_ID, FAILING_DE
 
 DESTINATION_KEYS = (TO, "server", "service", "real_server")
 _CLIENT_ADDRESS_KEYS = ("source", "client")
-_FIRST_EPHEMERAL_PORT = 32_768
 _DIGITS = re.compile(r"[0-9]+")
 _CLIENT_PEER_FINDINGS = frozenset({"pmtu-black-hole", "transfer-fills-queue", "transfer-window-limited"})
 """Findings whose peer may be any visitor of a server."""
@@ -57,7 +57,7 @@ def _drop_ephemeral(fault: Fault) -> Subject:
             del subject[key]
     if fault.id in _CLIENT_PEER_FINDINGS and TO in subject:
         peer = read_destination(subject[TO])
-        if peer.port is None or peer.port >= _FIRST_EPHEMERAL_PORT:
+        if peer.port is None or peer.port in USUAL_PORTS:  # the peer's own range is unknown
             subject[TO] = "" if _is_public(subject[TO]) else str(peer.network)
     return subject
 

@@ -4,11 +4,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 
+from bot.core.ephemeral_ports import DEFAULT_PORTS
 from bot.core.firewall.rules import BIT_BY_FLAG_NAME, Match, parse_bits
 
 Address = IPv4Address | IPv6Address
-EPHEMERAL_PORTS = range(32768, 61000)
-"""The ports that a Linux client picks from by default."""
 
 _PROTOCOLS = {"tcp", "udp", "udplite", "sctp", "dccp", "icmp", "icmpv6", "igmp", "ah", "esp", "gre"}
 _ALIASES = {
@@ -43,7 +42,7 @@ class Packet:
     source: Address | None
     destination: Address | None
     port: int | range | None
-    source_port: int | range | None = EPHEMERAL_PORTS
+    source_port: int | range | None = DEFAULT_PORTS
     iif: str | None = ""
     oif: str | None = ""
     state: str | None = "new"

@@ -4,14 +4,15 @@ It uses the listings of `show`, which are complete and which earlier gates have 
 """
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
 from bot.core.change.change import Workload
-from bot.core.change.readiness import FIRST_EPHEMERAL_PORT, Listener, ListenerState, SocketProtocol, WorkloadState
+from bot.core.change.readiness import Listener, ListenerState, SocketProtocol, WorkloadState
 from bot.core.change.traffic import SSH_SERVERS
+from bot.core.ephemeral_ports import PORT_COUNT, RESERVED_PORTS_KEY, USUAL_PORTS, EphemeralPorts, PortKind
 from bot.core.hosts.endpoint import parse_address
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.report.counts import Row
@@ -22,10 +23,12 @@ from bot.engine.compute import compute, is_large_visit
 from bot.engine.diagnosis.observe import QUICK_WINDOW_SECONDS
 from bot.probes._listings import connections, queues, sockets
 from bot.probes._listings.rows import RowListing
+from bot.probes.answered_clients import AnsweredClientsFacts, watch_namespace_of
 from bot.probes.container_details.facts import ContainerDetailsFacts
 from bot.probes.container_engine.facts import ContainerEngineFacts
 from bot.probes.left_open.facts import PORT_RESERVERS
 from bot.probes.netns import NetnsFacts
+from bot.probes.sysctl_net import find_ephemeral_ports, widen_probe
 from bot.probes.tcp_ext import TcpExtFacts
 from bot.probes.units import UnitsFacts, find_socket_unit
 
@@ -37,6 +40,11 @@ _GENERATED_NAME = re.compile(r"[a-z]+_[a-z]+\d?")
 _CLOSED_STATES = ("FIN-WAIT-2", "TIME-WAIT")
 _LLMNR_LISTENER = ("systemd-resolve", 5355)
 """systemd-resolved opens this TCP port by default, but LLMNR queries normally use UDP."""
+_RESOLVERS = frozenset({"dnsmasq", "pdns_recursor", "unbound"})
+_RESOLVER_PORTS = EphemeralPorts(range(1024, PORT_COUNT))
+"""These resolvers choose the source ports of their queries themselves, whatever the namespace's range."""
+_WILDCARDS = ("*", "0.0.0.0", "::")  # noqa: S104 - nothing is bound
+_MAX_WATCHED_NAMESPACES = 2
 _ARRIVAL_COUNTERS = {"tcp": ("PassiveOpens",), "udp": ("UdpInDatagrams", "Udp6InDatagrams")}
 
 
@@ -54,24 +62,56 @@ class _Socket:
 
 
 async def read_workloads(
-    context: ChangeContext, host: Host, workloads: Sequence[Workload], *, with_unix_clients: bool = False
+    context: ChangeContext,
+    host: Host,
+    workloads: Sequence[Workload],
+    *,
+    with_unix_clients: bool = False,
+    with_short_connections: bool = True,
 ) -> WorkloadStates | HostFailure:
+    """`with_short_connections` takes another second if a workload shares its namespace and shows no client."""
     listings: list[Probe[Any]] = [queues.PROBE, connections.PROBE, *([sockets.PROBE] if with_unix_clients else [])]
-    probe_names = ["units", "tcp_ext", *(probe.name for probe in listings)]
+    variants = [*listings, widen_probe(RESERVED_PORTS_KEY)]
+    probe_names = ["units", "tcp_ext", *(probe.name for probe in variants)]
     probe_names += [name for kind, name in _PROBE_BY_KIND.items() if any(item.kind == kind for item in workloads)]
-    visit = await context.observer.visit_with(host, probe_names, variants=listings, window=QUICK_WINDOW_SECONDS)
+    visit = await context.observer.visit_with(host, probe_names, variants=variants, window=QUICK_WINDOW_SECONDS)
     if isinstance(visit, HostFailure):
         return visit
-    return {
-        workload: await compute(is_large_visit(visit), describe_workload, workload, visit) for workload in workloads
-    }
+    states = {}
+    for workload in workloads:
+        state = await compute(is_large_visit(visit), describe_workload, workload, visit)
+        if with_short_connections and isinstance(state, WorkloadState):
+            state = await _add_short_connections(context, host, state)
+        states[workload] = state
+    return states
+
+
+async def _add_short_connections(context: ChangeContext, host: Host, state: WorkloadState) -> WorkloadState:
+    """Watch the TCP listeners for which the namespace's counter proves nothing, because another server shares it."""
+    tcp = {listener: seen for listener, seen in state.listeners.items() if listener.protocol == "tcp"}
+    if any(seen.served for seen in tcp.values()):
+        return state
+    listeners = dict(state.listeners)
+    pids = sorted({seen.pid for seen in tcp.values() if seen.arrivals is None})
+    for pid in pids[:_MAX_WATCHED_NAMESPACES]:
+        probe = watch_namespace_of(pid)
+        visit = await context.observer.run_probe(host, probe)
+        facts = visit.facts(probe.name) if isinstance(visit, Snapshot) else None
+        for client in facts.clients if isinstance(facts, AnsweredClientsFacts) else ():
+            address, port = split_endpoint(client.local)
+            for listener, seen in tcp.items():
+                if (seen.pid, listener.port) == (pid, port) and seen.address in (address, *_WILDCARDS):
+                    listeners[listener] = replace(seen, served=_list_peers([{"peer": client.peer}]))
+    return replace(state, listeners=listeners)
 
 
 def describe_workload(workload: Workload, snapshot: Snapshot) -> WorkloadState | Unknown:
     facts = [snapshot.facts(name) for name in ("units", "netns", queues.PROBE.name, connections.PROBE.name)]
     match facts:
         case [UnitsFacts() as units, NetnsFacts() as netns, queues.QueueListing() as listing, RowListing() as table]:
-            all_sockets = [socket for socket in _list_sockets(listing, table, netns) if _is_for_clients(socket)]
+            all_sockets = _classify_ports(
+                list(filter(_is_for_clients, _list_sockets(listing, table, netns))), snapshot, netns
+            )
         case _:
             return next((item for item in facts if isinstance(item, Unknown)), Unknown("its sockets were not read"))
     containers = _list_containers(workload.name, snapshot) if workload.kind == "unit" else set()
@@ -81,18 +121,23 @@ def describe_workload(workload: Workload, snapshot: Snapshot) -> WorkloadState |
     instance = _identify_instance(workload, snapshot, units, netns)
     if isinstance(instance, Unknown):
         return instance
-    if instance and not own_sockets and workload.kind in ("container", "pod") and listing.read != 1:
+    senders = _list_senders(own_sockets)
+    if instance and senders.issuperset(own_sockets) and workload.kind in ("container", "pod") and listing.read != 1:
         return Unknown("; ".join(listing.unseen))
     other_sockets = set(all_sockets) - set(own_sockets)
     traffic = _Traffic(snapshot, netns, _index_connections(table.rows), list(other_sockets))
     listeners: dict[Listener, ListenerState] = {}
+    sending = set()
     for socket in own_sockets:
         listener = socket.listener
         if socket.place in containers and not _GENERATED_NAME.fullmatch(socket.place):
             listener = listener.model_copy(update={"container": socket.place})
+        if socket in senders:
+            sending.add(listener)
+            continue
         state = listeners.get(listener) or traffic.describe(socket)
         listeners[listener] = replace(state, waiting=state.waiting + socket.waiting)
-    return WorkloadState(instance, listeners)
+    return WorkloadState(instance, listeners, frozenset(sending))
 
 
 def split_endpoint(endpoint: object) -> tuple[str, int]:
@@ -126,19 +171,44 @@ def _split_process(process: object) -> tuple[str, int]:
     return name, int(pid) if pid.isdecimal() else 0
 
 
+def _classify_ports(found: Sequence[_Socket], snapshot: Snapshot, netns: NetnsFacts) -> list[_Socket]:
+    sysctls = snapshot.facts("sysctl_net")
+    ports_by_label = {item.label: find_ephemeral_ports(sysctls, key) for key, item in netns.namespaces.items()}
+    uses = Counter((socket.namespace, socket.listener.port) for socket in found if socket.listener.protocol == "udp")
+
+    def classify(socket: _Socket) -> PortKind:
+        port = socket.listener.port
+        ports = ports_by_label.get(socket.namespace, USUAL_PORTS)
+        if socket.listener.protocol != "udp":
+            return ports.classify(port)
+        kind = (_RESOLVER_PORTS if socket.process in _RESOLVERS else ports).classify(port)
+        # A socket that only sends gets a port of its own, on the wildcard address.
+        is_bound = split_endpoint(socket.local)[0] not in _WILDCARDS or uses[socket.namespace, port] > 1
+        return "fixed" if kind == "ambiguous" and is_bound else kind
+
+    return [
+        replace(socket, listener=socket.listener.model_copy(update={"port_kind": classify(socket)})) for socket in found
+    ]
+
+
+def _list_senders(own_sockets: Sequence[_Socket]) -> set[_Socket]:
+    """The UDP sockets on random ports. Without any other listener, an ambiguous port may be the service itself."""
+    movable = {socket for socket in own_sockets if socket.listener.protocol == "udp" and socket.listener.may_move}
+    may_be_server = movable.issuperset(own_sockets) and any(item.listener.kind == "ambiguous" for item in movable)
+    return set() if may_be_server else movable
+
+
 def _is_for_clients(socket: _Socket) -> bool:
-    """False for a resolver's query socket, a reserved port, and a JVM's attach socket, which a thread dump creates."""
-    listener = socket.listener
-    is_query_socket = listener.protocol == "udp" and listener.port >= FIRST_EPHEMERAL_PORT
-    is_reserved_port = listener.port != 0 and socket.process in PORT_RESERVERS
-    return not (is_query_socket or is_reserved_port or listener.path.endswith(".tmp"))
+    """False for a reserved port, and for a JVM's attach socket, which a thread dump creates."""
+    is_reserved_port = socket.listener.port != 0 and socket.process in PORT_RESERVERS
+    return not (is_reserved_port or socket.listener.path.endswith(".tmp"))
 
 
 def _may_have_unseen_clients(socket: _Socket) -> bool:
     """Logins and local connections leave sockets behind, so they can be subtracted from a counter. Others may not."""
     listener = socket.listener
     if listener.protocol != "tcp":
-        return True
+        return listener.kind != "ephemeral"
     is_llmnr = (socket.process, listener.port) == _LLMNR_LISTENER
     return not (listener.is_loopback or socket.process in SSH_SERVERS or is_llmnr)
 

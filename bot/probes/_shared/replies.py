@@ -4,7 +4,8 @@ from collections.abc import Mapping, Sequence
 from ipaddress import ip_address
 from typing import NamedTuple
 
-from bot.core.firewall.packet import EPHEMERAL_PORTS, Address, Packet, Route
+from bot.core.ephemeral_ports import DEFAULT_PORTS
+from bot.core.firewall.packet import Address, Packet, Route
 from bot.core.firewall.questions import list_certain_denials
 from bot.core.firewall.rules import Rule, Ruleset
 from bot.core.hosts.address import is_address
@@ -78,7 +79,7 @@ def _list_denying_rules(ruleset: Ruleset, test: ReplyTest) -> set[Rule | None]:
     family = _name_family(test.address)
     request = Packet(family, "tcp", test.address, test.peer, test.peer_port)
     reply = Packet(
-        family, "tcp", test.peer, test.address, EPHEMERAL_PORTS, test.peer_port, test.interface,
+        family, "tcp", test.peer, test.address, DEFAULT_PORTS, test.peer_port, test.interface,
         state="established", ct_mark=None, reply=True, original=request,
     )  # fmt: skip
     routes = {test.address: Route("local", "lo"), test.peer: Route("unicast", test.interface)}

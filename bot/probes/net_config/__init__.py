@@ -6,11 +6,12 @@ visits. It skips offloads, very large firewalls, and IPv6 routing in a namespace
 """
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
 
 from pydantic import Field
 
+from bot.core.ephemeral_ports import PORT_RANGE_KEY, RESERVED_PORTS_KEY, EphemeralPorts, parse_ephemeral_ports
 from bot.core.firewall.decision import split_tools
 from bot.core.visit.probe import Cost, Facts, JoinedFacts, ParseError, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
@@ -28,7 +29,6 @@ from bot.probes.net_config.normalize import (
 )
 from bot.probes.sysctl_net import KEYS
 
-FIRST_EPHEMERAL_PORT = 32_768
 _SYSCTLS = (
     "core/somaxconn core/[rw]mem_* core/netdev_[bm]* core/default_qdisc bridge/* ipv4/ip_* ipv4/icmp_echo_ignore_all"
     " ipv4/icmp_echo_ignore_broadcasts ipv4/fib_multipath_hash_policy ipv4/fwmark_reflect ipv4/tcp_[!f]*"
@@ -96,10 +96,11 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetConfigFac
     if isinstance(queues, ListenFacts) and not queues.unseen:
         # The listeners of other namespaces are read only when their queues fill.
         host_netns = sections[0].removeprefix("in ")
+        ports = _find_ephemeral_ports(by_namespace[host_netns])
         listen_endpoints = (
             listener.local
             for listener in queues.listeners
-            if listener.netns == host_netns and listener.port < FIRST_EPHEMERAL_PORT
+            if listener.netns == host_netns and ports.classify(listener.port) != "ephemeral"
         )
         by_namespace[host_netns]["listener"] = dict.fromkeys(listen_endpoints, "tcp")
     missing_parts_by_netns = {
@@ -110,6 +111,11 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetConfigFac
         namespaces={netns: parts for netns, parts in by_namespace.items() if parts},
         skipped={netns: names for netns, names in missing_parts_by_netns.items() if names},
     )
+
+
+def _find_ephemeral_ports(parts: Mapping[str, Entries]) -> EphemeralPorts:
+    sysctls = {**parts.get("sysctl", {}), **parts.get("tuning", {})}
+    return parse_ephemeral_ports(sysctls.get(PORT_RANGE_KEY, ""), sysctls.get(RESERVED_PORTS_KEY, ""))
 
 
 def _split_firewalls(sections: Iterable[tuple[str, str]]) -> Iterator[tuple[str, str]]:

@@ -18,6 +18,7 @@ from bot.core.visit.program import extend_timeouts, list_parameters
 from bot.engine.show.topic import Selection
 from bot.engine.show.topics import TOPICS
 from bot.probes import (
+    answered_clients,
     expected_paths,
     flow_attempts,
     flow_capture,
@@ -94,6 +95,7 @@ def list_probes() -> Iterator[Probe]:
     yield ipvs_servers.build_servers_probe(
         ["host -t 10.0.0.1:80 10.0.0.2:0", "12 --sctp-service [fd00::1]:80 [::ffff:10.0.0.2]:80", "host -t a b", "-x"]
     )
+    yield answered_clients.watch_namespace_of(812)
     yield rp_filter_senders.watch_namespace("4026531840")
     yield from extend_timeouts([flow_route.PROBE], 10)
     yield unit_failures.build_failures_probe(["a@b\\x2d:1.service", "nginx", "-H", "a b", "*", "../x"])

@@ -9,6 +9,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.probes._listings import connections
 from bot.probes._listings.queues import AcceptQueue, QueueListing
 from bot.probes.netns import Namespace, NetnsFacts
+from bot.probes.sysctl_net import SysctlFacts
 from bot.probes.tcp_ext import Counters, TcpExtFacts
 from bot.probes.units import Unit, UnitsFacts
 from tests.fakes.changes import HOST_KEY, ChangeHarness
@@ -19,7 +20,7 @@ QUEUED = "tcp LISTEN 3 128 0.0.0.0:80 0.0.0.0:* shop[10]"
 CLIENT = "tcp ESTAB 0 0 10.0.0.1:80 10.0.0.9:40001 shop[10]"
 
 
-def build_snapshot(*rows, invocation="new", counters=None, socket_units=(), **other_facts):
+def build_snapshot(*rows, invocation="new", counters=None, socket_units=(), sysctls=None, **other_facts):
     """`rows` are as the probe of `show connections` prints them. Without an invocation, the unit is not running."""
     table = "\n".join(["in 1 self", *(row for row in rows if not row.startswith("unix")), "end\n"])
     queues = [
@@ -39,6 +40,8 @@ def build_snapshot(*rows, invocation="new", counters=None, socket_units=(), **ot
         "all_connections": connections.parse([Reading(table)], {}),
         "tcp_ext": TcpExtFacts(seconds=1, namespaces={"1": counters}),
     }
+    if sysctls:
+        facts["sysctl_net"] = SysctlFacts(namespaces={"1": sysctls})
     outcomes = {name: (value,) for name, value in facts.items()}
     return Snapshot("node-3", datetime.now(UTC), 0.1, HOST_KEY, outcomes | other_facts)
 

@@ -1,0 +1,3 @@
+text: |
+  Segmentation fault
+unknown: expected
