@@ -110,6 +110,15 @@ def test_a_failover_in_either_direction_is_a_new_side_effect(action: str, had_vi
         assert plan(action, {"bound": had_vip, "packets": 40}).side_effects == card.side_effects
 
 
+@pytest.mark.parametrize("owner", ["keepalived", "kube-proxy", ""])
+@pytest.mark.parametrize("use", ["open", "served", "listening"])
+def test_a_server_that_has_returned_makes_its_removal_stale(owner: str, use: str) -> None:
+    card = plan_change("ipvs.prune", {"owner": owner, "use": "refusing"})
+    assert card.replan
+    assert set(plan_change("ipvs.prune", {"owner": owner, "use": use}).side_effects) - set(card.side_effects)
+    assert plan_change("ipvs.prune", {"owner": owner, "use": "silent"}).side_effects == card.side_effects
+
+
 def test_the_standby_of_servers_that_listen_only_on_the_vip_can_be_drained() -> None:
     assert [argv[0] for argv in plan_change("ipvs.drain", VIP_ONLY).steps] == ["ipvsadm"]
 

@@ -10,6 +10,7 @@ import asyncio
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from pathlib import Path
+from unittest.mock import AsyncMock
 
 import pytest
 import pytest_asyncio
@@ -169,9 +170,8 @@ async def director(network: Fleet, tmp_path: Path, monkeypatch: pytest.MonkeyPat
 
 @pytest.fixture
 def without_replan(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Leave the last check to the host, as on a Kubernetes node. The bot would otherwise stop the change first."""
-    for action in ("ipvs_drain", "ipvs_prune"):
-        monkeypatch.setattr(f"bot.actions.ipvs.{action}.add_director_role", lambda plan, _director: plan)
+    """Leave the last check to the host, as if the server changed just after the bot had planned again."""
+    monkeypatch.setattr("bot.engine.change.apply.find_new_objection", AsyncMock(return_value=None))
 
 
 @pytest.mark.parametrize("name", mark_slow_except("udp-nat", IN_USE))

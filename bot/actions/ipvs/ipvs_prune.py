@@ -99,6 +99,10 @@ def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
         base_plan = plan_drain(editor, impact=impact, not_fixed=not_fixed, keep=persistence_advice)
     else:
         base_plan = _plan_removal(editor, impact=impact, keep=persistence_advice)
+    if is_in_use:
+        # This makes an approved removal stale if its server has returned since the card.
+        side_effect = f"{server.address} is in use and can only be drained"
+        base_plan = base_plan.model_copy(update={"side_effects": (side_effect,)})
     watched_plan = _add_watch(base_plan, editor, only_drain=only_drain)
     if editor.table.owner not in SYNCING_OWNERS:
         return add_director_role(watched_plan, editor.director)
@@ -202,6 +206,7 @@ def _plan_removal(editor: ServerEditor, *, impact: str, keep: str) -> Plan:
         why=f"The server {describe_use(usage)}." if usage and is_dead(usage) else "",
         keep=keep,
         undo=describe_undo(server, editor.namespace, only_drain=False),
+        replan=True,
     )
 
 

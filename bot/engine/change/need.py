@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any, cast
 
 from bot.core.change.approval import ChangeRecord
@@ -11,7 +12,8 @@ from bot.core.change.sequence import list_steps
 from bot.core.diagnosis.fix_need import Cause, Need, ProposedFix, judge_need
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Host
-from bot.core.path.answer import PathReport, PathStatus, describe_path_after_change
+from bot.core.path.answer import HOST_NAMESPACE, HopState, PathReport, PathStatus, describe_path_after_change
+from bot.core.path.ranking import PLAYBOOK
 from bot.core.playbook.playbook import list_visit_probes
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.path_fixes import read_question, read_run_data, retest_path
@@ -86,7 +88,11 @@ async def _test_again(
     change = record.change
     if question := read_question(change, run_data):
         report = await retest_path(context, record, question)
-        return judge_need_by_path(fix, report) if report else Need(Cause.UNKNOWN, "the path was not retested")
+        need = judge_need_by_path(fix, report) if report else Need(Cause.UNKNOWN, "the path was not retested")
+        # A path test does not run every playbook, so it can miss a host's own finding while the path is failing.
+        is_host_fix = change.playbook != PLAYBOOK and fix.is_own_rule and not change.plan.workloads
+        if need.cause is not Cause.CHANGED or not is_host_fix:
+            return need
     # Before the fix is dropped, the other playbooks that could propose it are run too.
     playbooks = [
         playbook
@@ -104,19 +110,28 @@ async def _test_again(
 
 
 def judge_need_by_path(fix: ProposedFix, report: PathReport) -> Need:
+    """A path that still fails justifies a fix only if it fails for the same reason."""
     change = fix.change
     summary = describe_path_after_change(report)
     # A setting is its own cause, but that a service has not been restarted does not show that it needs to be.
     is_setting = not change.plan.workloads
+    may_pause = fix.check.intermittent and is_setting
     if report.status is PathStatus.OK:
-        return Need(Cause.DORMANT) if fix.check.intermittent and is_setting else Need(Cause.GONE, summary)
-    findings = [finding for hop in report.hops if hop.host == change.host for finding in hop.details]
-    if any(fix.is_offered_by(finding) for finding in findings):
-        return Need(Cause.PRESENT)
-    if is_setting:
+        return Need(Cause.DORMANT) if may_pause else Need(Cause.GONE, summary)
+    hops = [hop for hop in report.hops if hop.host == change.host]
+    for hop in hops:
+        # An offer says "host" for the namespace that was traced, and the change has the id of that namespace.
+        hop_fix = fix if hop.namespace == HOST_NAMESPACE else replace(fix, value_params=(*fix.value_params, "netns"))
+        if any(hop_fix.is_offered_by(finding) for finding in hop.details):
+            return Need(Cause.PRESENT)
+    if may_pause:
         return Need(Cause.DORMANT)
     if report.status is PathStatus.UNKNOWN:
         return Need(Cause.UNKNOWN, summary)
-    if not report.is_diagnosed and any(finding.fingerprint == change.fingerprint for finding in findings):
+    # The finding does not offer a fix that came from the host's diagnosis, nor always the second of two steps.
+    needs_no_offer = not report.is_diagnosed or (is_setting and (fix.may_be_follow_up or not fix.is_own_rule))
+    if needs_no_offer and any(finding.fingerprint == change.fingerprint for hop in hops for finding in hop.details):
         return Need(Cause.PRESENT)
+    if change.host in report.failures or any(hop.state is HopState.UNKNOWN for hop in hops):
+        return Need(Cause.UNKNOWN, summary)
     return Need(Cause.CHANGED, f"a new path test no longer proposes this fix: {summary}")

@@ -12,7 +12,7 @@ from bot.core.change.approval import ChangeState
 from bot.core.change.change_request import DirectChangeRequest
 from bot.core.diagnosis.fix_need import judge_need
 from bot.core.errors import RequestError
-from bot.core.path.answer import PathStatus
+from bot.core.path.answer import HopState, PathStatus
 from bot.core.path.question import parse_question
 from bot.core.report.report import IncompleteChecks, Offer, Period, UndecidedFinding
 from bot.core.report.request import RunRequest
@@ -170,9 +170,9 @@ async def propose_for_path(harness):
     return await harness.record((await harness.propose()).change)
 
 
-def build_path_report(harness, status, findings=()):
-    hops = [SimpleNamespace(host=NODE.name, details=findings)]
-    run = {"run": "r2", "started": format_timestamp(harness.clock.now())}
+def build_path_report(harness, status, findings=(), **hop):
+    hops = [SimpleNamespace(**{"host": NODE.name, "namespace": "host", "state": HopState.OK} | hop, details=findings)]
+    run = {"run": "r2", "failures": {}, "started": format_timestamp(harness.clock.now())}
     return SimpleNamespace(status=PathStatus(status), hops=hops, parts=None, summary=status, is_diagnosed=True, **run)
 
 
@@ -196,6 +196,14 @@ async def test_the_fix_of_a_path_repeats_its_test(tmp_path, *, is_restart, is_in
     report = build_path_report(harness, status, [harness.finding] if has_finding else [])
     bot = harness.bot(paths=SimpleNamespace(trace=AsyncMock(return_value=report)))
     assert (await check_need(bot, NODE, record)).cause.name == cause
+
+
+async def test_a_hosts_own_fix_is_stale_if_its_finding_is_gone_although_the_path_still_fails(tmp_path):
+    harness = create_harness(tmp_path)
+    record = await propose_for_path(harness)
+    recover(harness)
+    bot = harness.bot(paths=SimpleNamespace(trace=AsyncMock(return_value=build_path_report(harness, "broken"))))
+    assert (await check_need(bot, NODE, record)).cause.name == "GONE"
 
 
 @pytest.mark.parametrize(("source", "phase"), [("web-1", Phase.UNNEEDED), ("web-2", Phase.PENDING)])
@@ -325,6 +333,32 @@ def test_a_broken_path_justifies_a_restart_only_with_a_finding_on_that_host(
     report = build_path_report(harness, "broken", build_report(harness, [UNRELATED, finding]).findings)
     report.is_diagnosed = is_diagnosed
     fix = build_fix(harness, host=host, plan=harness.host.plan(workloads=(SHOP,)))
+    assert judge_need_by_path(fix, report).cause.name == cause
+
+
+ON_HOST = {"fingerprint": "other"} | offer(value="new", netns="host")
+IN_CONTAINER = {"with": {"value": "new", "netns": "4026532001"}}
+RETESTS = {
+    "the same fault": (PLAYBOOK, {}, "broken", [{}], {}, "PRESENT"),
+    "another fault": (PLAYBOOK, {}, "broken", [UNRELATED], {}, "CHANGED"),
+    "the address has moved to another host": (PLAYBOOK, {}, "broken", [{}], {"host": "node-4"}, "CHANGED"),
+    "the path is only slow now": (PLAYBOOK, {}, "slow", [], {}, "CHANGED"),
+    "the test is inconclusive": (PLAYBOOK, {}, "unknown", [], {}, "UNKNOWN"),
+    "its host was not read": (PLAYBOOK, {}, "broken", [], {"state": HopState.UNKNOWN}, "UNKNOWN"),
+    "its symptom has paused": (INTERMITTENT, {}, "broken", [UNRELATED], {}, "DORMANT"),
+    "it was proposed by a diagnosis": (PLAYBOOK, {"action": "route.add"}, "broken", [NO_OFFER], {}, "PRESENT"),
+    "it is in a container": (PLAYBOOK, IN_CONTAINER, "broken", [ON_HOST], {"namespace": "shop"}, "PRESENT"),
+    "the fault is now outside the container": (PLAYBOOK, IN_CONTAINER, "broken", [ON_HOST], {}, "CHANGED"),
+}
+"""The playbook, how the change differs, and the status, findings and hop of the new test."""
+
+
+@pytest.mark.parametrize("case", RETESTS)
+def test_a_path_that_still_fails_justifies_a_setting_only_for_the_same_fault(tmp_path, case):
+    playbook, change, status, findings, hop, cause = RETESTS[case]
+    harness = create_harness(tmp_path, playbook)
+    report = build_path_report(harness, status, build_report(harness, findings).findings, **hop)
+    fix = build_fix(harness, plan=harness.host.plan(), **change)
     assert judge_need_by_path(fix, report).cause.name == cause
 
 
