@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from ipaddress import ip_address
 from typing import NamedTuple
 
-from bot.core.ephemeral_ports import DEFAULT_PORTS
+from bot.core.ephemeral_ports import DEFAULT_PORTS, USUAL_PORTS
 from bot.core.firewall.packet import Address, Packet, Route
 from bot.core.firewall.questions import list_certain_denials
 from bot.core.firewall.rules import Rule, Ruleset
@@ -14,6 +14,7 @@ from bot.probes._shared.text import get_known_facts
 from bot.probes._shared.translated import EXTERNAL_CLIENTS
 from bot.probes.netns import get_namespaces
 from bot.probes.routes import RoutesFacts
+from bot.probes.sysctl_net import find_ephemeral_ports
 from bot.probes.tcp_retransmits import TcpRetransmitsFacts
 
 MAX_REPLIES_EVALUATED = 10
@@ -27,6 +28,8 @@ class ReplyTest(NamedTuple):
     interface: str
     peer: Address
     peer_port: int | None = None
+    ports: range = DEFAULT_PORTS
+    """The host's ephemeral ports, at which replies arrive."""
 
     @property
     def is_waiting(self) -> bool:
@@ -58,7 +61,8 @@ def list_reply_tests(interface_by_address: Mapping[str, str], other_facts: Joine
             if address.version == version and not address.is_link_local and (name in uplinks or not uplinks)
         ]
         tests += family_tests[:MAX_REPLIES_EVALUATED]
-    return tests
+    ephemeral = find_ephemeral_ports(get_known_facts(other_facts, "sysctl_net"), min(host_ids, default=""))
+    return tests if ephemeral is USUAL_PORTS else [test._replace(ports=ephemeral.ports) for test in tests]
 
 
 def evaluate_replies(ruleset: Ruleset, tests: Sequence[ReplyTest]) -> dict[str, bool]:
@@ -77,9 +81,9 @@ def evaluate_replies(ruleset: Ruleset, tests: Sequence[ReplyTest]) -> dict[str, 
 
 def _list_denying_rules(ruleset: Ruleset, test: ReplyTest) -> set[Rule | None]:
     family = _name_family(test.address)
-    request = Packet(family, "tcp", test.address, test.peer, test.peer_port)
+    request = Packet(family, "tcp", test.address, test.peer, test.peer_port, test.ports)
     reply = Packet(
-        family, "tcp", test.peer, test.address, DEFAULT_PORTS, test.peer_port, test.interface,
+        family, "tcp", test.peer, test.address, test.ports, test.peer_port, test.interface,
         state="established", ct_mark=None, reply=True, original=request,
     )  # fmt: skip
     routes = {test.address: Route("local", "lo"), test.peer: Route("unicast", test.interface)}

@@ -517,5 +517,5 @@ PROBE = Probe(
     timeout=15.0,
     after=("netns", "routes", "tcp_ext"),
     gather=GATHER,
-    optional_after=("listen_queues", "container_engine", "tcp_retransmits"),
+    optional_after=("listen_queues", "container_engine", "tcp_retransmits", "sysctl_net"),
 )
