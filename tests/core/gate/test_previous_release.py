@@ -7,6 +7,7 @@ import pytest
 
 from bot import probes
 from bot.app.system import SystemClock
+from bot.core.ephemeral_ports import PORT_RANGE_KEY, RESERVED_PORTS_KEY
 from bot.core.gate.requests import MISSING_PROBE_REASON, list_released_files
 from bot.core.hosts.host import Host
 from bot.core.path.flow import Flow, bind_flow
@@ -17,6 +18,8 @@ from bot.engine.show.read import TopicReader, count_host
 from bot.engine.show.topics import TOPICS
 from bot.probes._listings import sysctls
 from bot.probes._variants import VARIANT_BY_LABEL
+from bot.probes.answered_clients import watch_namespace_of
+from bot.probes.sysctl_net import widen_probe
 from tests.fakes.gate import GateHost, install_released_gate
 
 pytestmark = pytest.mark.needs("namespaces", "git", "ip", "ss")
@@ -92,6 +95,16 @@ async def test_a_variant_is_replaced_by_that_of_the_previous_gate(gate, release,
     snapshot = await Observer(shell, SystemClock(), PROBES).run_probe(HOST, VARIANT_BY_LABEL[label])
     assert list_failures(snapshot) == {}
     assert list_released_files()[release][label] in shell.requests[-1]
+
+
+@pytest.mark.parametrize("release", ["0.6.0", "0.5.0", "0.4.0"], indirect=True)
+async def test_a_restart_gets_the_ephemeral_ports_and_survives_a_missing_probe(gate):
+    observer = Observer(GateShell(gate), SystemClock(), PROBES)
+    snapshot = await observer.run_probe(HOST, widen_probe(RESERVED_PORTS_KEY))
+    (values,) = snapshot.facts("sysctl_net").namespaces.values()
+    assert {PORT_RANGE_KEY, RESERVED_PORTS_KEY} <= values.keys()
+    snapshot = await observer.run_probe(HOST, watch_namespace_of(0))
+    assert snapshot.facts("answered_clients").reason.startswith(MISSING_PROBE_REASON)
 
 
 async def test_a_variant_is_not_replaced_by_the_ordinary_probe(gate):
