@@ -129,6 +129,12 @@ findings:
         text: One of its threads was in uninterruptible sleep (state D), which a restart does not end.
       - when: q.obstacle == "stopped"
         text: A signal has stopped the process.
+      - when: "!q.affects_service && q.in_use == false"
+        text: >-
+          Nothing shows that the process has ever served this socket. A program may listen only to hold a lock, or open
+          a UDP socket only to send. A restart would not change that.
+      - when: "!q.affects_service && q.in_use == null"
+        text: The host's gate or recording is too old to show whether the process serves this socket.
       - when: "!q.affects_service"
         text: >-
           Nothing shows that the service as a whole has stopped. A session that is waiting for a lock and a slow
@@ -190,6 +196,8 @@ findings:
       - when: q.obstacle in ["", "starting"] && !has_stopped
         text: Check again in a minute. netdiag compares the queue with this diagnosis
         command: diagnose progress
+      - when: q.obstacle == "" && !q.affects_service && q.in_use != true
+        text: If it should be serving {q.address}, take a thread dump and restart it
       - text: Read its log
         command: tail {q.process}
       - when: has_stopped
@@ -213,6 +221,13 @@ findings:
         A start-up, a shutdown, a pause, a debugger, a file lock, back-pressure, a pending reply from another server, and
         a worker or connection limit get no restart. A server counts as starting for five minutes, unless it holds a
         connection or is deadlocked.
+      - >-
+        Unless the process is stopped or fully deadlocked, the socket must be in use: it has an accepted connection, a
+        socket unit, or at least three clients. Port checks, broadcasts, possible replies to its own datagrams and
+        datagrams to an ephemeral port do not count.
+      - >-
+        A reply is pending only if a thread could be waiting for it. A stream of small, unanswered messages, such as logs
+        or metrics, is not a request.
       - >-
         A server's own full queue is recognized as back-pressure only if it mostly receives, as a log collector does.
         A deadlock among some threads of such a server can look the same.

@@ -10,6 +10,7 @@ import fcntl
 import itertools
 import os
 import resource
+import select
 import signal
 import socket
 import subprocess
@@ -21,6 +22,7 @@ from contextlib import suppress
 from pathlib import Path
 
 FILE_LIMIT = 200
+CLONE_NEWNET = 0x40000000
 kept = []
 
 
@@ -178,15 +180,109 @@ def wait_for_file_lock():
             fcntl.flock(os.open(f"/proc/self/fd/{file.fileno()}", os.O_RDONLY), fcntl.LOCK_EX)
 
 
-def wait_for_reply():
-    database = socket.create_server(("127.0.0.1", 0))
-    connection = socket.create_connection(database.getsockname())
-    session = database.accept()[0]
-    kept.append(subprocess.Popen(["cat"], stdin=session, stdout=subprocess.DEVNULL))
-    session.close()
+def connect_to_silent_peer(greeting=b""):
+    """Return a connection to another process, which reads everything and sends nothing after its greeting."""
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        connection = socket.create_connection(server.getsockname())
+        with server.accept()[0] as session:
+            session.sendall(greeting)
+            kept.append(subprocess.Popen(["cat"], stdin=session, stdout=subprocess.DEVNULL))
+    kept.append(connection)
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    connection.recv(len(greeting))
     time.sleep(0.1)
-    connection.send(b"query")
+    return connection
+
+
+def wait_for_reply(query=b"query", greeting=b"", *, idle_seconds=0, timeout=None):
+    connection = connect_to_silent_peer(greeting)
+    time.sleep(idle_seconds)
+    connection.settimeout(timeout)
+    connection.sendall(query)
     connection.recv(100)
+
+
+def deadlock_behind(other_thread):
+    threading.Thread(target=other_thread, daemon=True).start()
+    threading.Event().wait()
+
+
+def log_and_deadlock(messages, other_thread, greeting=b""):
+    connection = connect_to_silent_peer(greeting)
+    for _ in range(messages):
+        connection.send(b"shop.requests 1 1700000000\n")
+        time.sleep(0.1)
+    deadlock_behind(lambda: other_thread(connection))
+
+
+def poll_nothing(_connection):
+    select.select([], [], [], 100)
+
+
+def isolate():
+    """Move to a new network namespace, because UDP datagrams and unix clients are counted per namespace."""
+    assert ctypes.CDLL(None).unshare(CLONE_NEWNET) == 0
+    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+    subprocess.run(["ip", "route", "add", "224.0.0.0/4", "dev", "lo"], check=True)
+
+
+def bind_udp(address, port=9999):
+    """Return a socket that overflows at once, in a namespace of its own."""
+    isolate()
+    endpoint = socket.socket(type=socket.SOCK_DGRAM)
+    endpoint.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1)
+    endpoint.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
+    endpoint.bind((address, port))
+    kept.append(endpoint)
+    return endpoint
+
+
+def beacon(destination):
+    endpoint = bind_udp("")
+    if destination.startswith("239."):
+        membership = socket.inet_aton(destination) + socket.inet_aton("127.0.0.1")
+        endpoint.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, membership)
+    repeat(0.1, lambda: endpoint.sendto(b"here", (destination, 9999)))
+
+
+def ignore_acknowledgements():
+    def acknowledge():
+        endpoint.close()
+        peer = socket.socket(type=socket.SOCK_DGRAM)
+        peer.bind(("127.0.0.1", 9998))
+        repeat(0, lambda: peer.sendto(*peer.recvfrom(100)))
+
+    endpoint = bind_udp("127.0.0.1")
+    fork("client", acknowledge)
+    repeat(0.1, lambda: endpoint.sendto(b"alive", ("127.0.0.1", 9998)))
+
+
+def lose_udp_reader(address, port, *, is_client_connected=False):
+    def send_metrics():
+        endpoint.close()
+        client = socket.socket(type=socket.SOCK_DGRAM)
+        if is_client_connected:
+            client.connect(("127.0.0.1", port))
+        repeat(0.1, lambda: client.sendto(b"requests:1|c", ("127.0.0.1", port)))
+
+    endpoint = bind_udp(address, port)
+    fork("client", send_metrics)
+    endpoint.recv(100)
+    repeat(0.2, lambda: None)
+
+
+def never_accept(family, clients, visit, backlog=50):
+    """Each client calls `visit` with its connection."""
+    if family == socket.AF_UNIX:
+        isolate()
+        # A namespace without packets is not watched.
+        repeat(0.1, lambda: socket.create_connection(("127.0.0.1", 9)))
+    serve(family, socket.SOCK_STREAM, lambda connect: [visit(connect()) for _ in range(clients)], backlog)
+
+
+def give_up(connection):
+    time.sleep(0.5)
+    connection.close()
 
 
 def stop_for_debugger():
@@ -227,10 +323,34 @@ WAITS = {
     "signal": lambda: signal.raise_signal(signal.SIGSTOP),
     "file-lock": wait_for_file_lock,
     "upstream": wait_for_reply,
+    "polled-query": lambda: wait_for_reply(timeout=100),
+    "pooled-query": lambda: wait_for_reply(greeting=b"ready", idle_seconds=1.5, timeout=100),
+    "large-upload": lambda: wait_for_reply(bytes(2_000_000), idle_seconds=1.5, timeout=100),
+    "query-in-lock": lambda: deadlock_behind(wait_for_reply),
+    "one-log-line": lambda: log_and_deadlock(1, lambda _: threading.Event().wait(100)),
+    "graphite": lambda: log_and_deadlock(15, poll_nothing),
+    "tls-log": lambda: log_and_deadlock(15, poll_nothing, greeting=b"handshake"),
+    "watched-log": lambda: log_and_deadlock(15, lambda connection: connection.recv(1)),
     "debugger": stop_for_debugger,
     "jvm": suspend_like_a_jvm,
 }
 TCP, UNIX = socket.AF_INET, socket.AF_UNIX
+UNUSED = {
+    "lock-port": lambda: never_accept(TCP, 2, lambda connection: connection.send(b"GET /"), backlog=1),
+    "checked-port": lambda: never_accept(TCP, 9, socket.socket.close, backlog=8),
+    "unix-lock": lambda: never_accept(UNIX, 9, socket.socket.close),
+    "broadcast": lambda: beacon("127.255.255.255"),
+    "multicast": lambda: beacon("239.255.255.250"),
+    "heartbeat": ignore_acknowledgements,
+}
+IN_USE = {
+    "http": lambda: never_accept(TCP, 4, lambda connection: connection.send(b"GET /")),
+    "smtp": lambda: never_accept(TCP, 4, give_up),
+    "fastcgi": lambda: never_accept(UNIX, 4, lambda connection: connection.send(b"request")),
+    "dns": lambda: lose_udp_reader("", 53),
+    "statsd": lambda: lose_udp_reader("", 8125, is_client_connected=True),
+    "high-port": lambda: lose_udp_reader("127.0.0.1", 61_500),
+}
 CASES = {
     "tcp-accept": lambda: listener(TCP, 0),
     "tcp-accept-slow": lambda: listener(TCP, 1),
@@ -265,6 +385,6 @@ if __name__ == "__main__":
         elif case in COLLECTORS:
             fork(case, collect, *COLLECTORS[case])
         else:
-            fork(case, CASES[case])
+            fork(case, (CASES | UNUSED | IN_USE)[case])
     time.sleep(4)
     subprocess.run(sys.argv[1].split(), check=True)

@@ -43,9 +43,7 @@ LEAKS = {
 WORKING = [name for name in progress_servers.CASES if name not in {*STALLED, *LEAKS, "inetd"}]
 
 
-def diagnose(
-    system: str, directory: Path, cases: Iterable[str], max_sockets: int = 20_000, **params: str
-) -> HostReport:
+def visit(system: str, directory: Path, cases: Iterable[str], max_sockets: int = 20_000) -> Snapshot:
     shell, awk = SYSTEMS[system]
     (directory / "awk").symlink_to(shutil.which(awk))
     probes = with_dependencies(["left_open", "listen_queues"], catalog())
@@ -56,7 +54,10 @@ def diagnose(
     argv = [*UNSHARE, sys.executable, progress_servers.__file__, " ".join(SHELLS[shell]), *cases]
     result = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=100, check=True)
     outcomes = parse_output(result.stdout, probes, nonce=NONCE, root=True)
-    snapshot = Snapshot("host", datetime.now(UTC), 4.0, "key", outcomes)
+    return Snapshot("host", datetime.now(UTC), 4.0, "key", outcomes)
+
+
+def diagnose(snapshot: Snapshot, **params: str) -> HostReport:
     report = diagnose_snapshot([load_shipped()["progress"], load_shipped()["socket-fds"]], snapshot, params)
     assert report.undecided == ()
     return report
@@ -69,7 +70,7 @@ def summarize_certain(report: HostReport, finding_id: str) -> dict[str, str]:
 
 @pytest.mark.parametrize("system", EACH_SYSTEM)
 def test_stopped_and_leaking_processes_are_named_with_their_sockets(system: str, tmp_path: Path) -> None:
-    report = diagnose(system, tmp_path, [name for name in progress_servers.CASES if name not in WORKING])
+    report = diagnose(visit(system, tmp_path, [name for name in progress_servers.CASES if name not in WORKING]))
     for finding_id, expected in (("process-stalled", STALLED), ("descriptor-leak", LEAKS)):
         summaries = summarize_certain(report, finding_id)
         assert summaries.keys() == expected.keys()
@@ -78,7 +79,7 @@ def test_stopped_and_leaking_processes_are_named_with_their_sockets(system: str,
 
 @pytest.mark.parametrize("system", EACH_SYSTEM)
 def test_slow_and_loaded_processes_are_neither_stopped_nor_leaking(system: str, tmp_path: Path) -> None:
-    report = diagnose(system, tmp_path, WORKING)
+    report = diagnose(visit(system, tmp_path, WORKING))
     # The proxy's backend, a "client", really reads nothing.
     assert summarize_certain(report, "process-stalled").keys() <= {"client"}
     assert summarize_certain(report, "descriptor-leak") == {}
@@ -88,13 +89,17 @@ def test_slow_and_loaded_processes_are_neither_stopped_nor_leaking(system: str, 
 
 
 def test_listeners_are_watched_among_too_many_connections_to_list(tmp_path: Path) -> None:
-    report = diagnose(next(iter(SYSTEMS)), tmp_path, ["tcp-accept", "tcp-read"], max_sockets=1)
+    report = diagnose(visit(next(iter(SYSTEMS)), tmp_path, ["tcp-accept", "tcp-read"], max_sockets=1))
     assert [(item.id, item.scope["process"]) for item in report.findings] == [("process-stalled", "tcp-accept")]
 
 
 @pytest.mark.parametrize("system", EACH_SYSTEM)
-def test_only_a_deadlock_and_a_stop_signal_are_critical(system: str, tmp_path: Path) -> None:
-    report = diagnose(system, tmp_path, [*progress_servers.WAITS, *progress_servers.COLLECTORS], stall="5s")
+def test_only_an_unexplained_stall_of_a_socket_in_use_is_critical(system: str, tmp_path: Path) -> None:
+    in_use = dict.fromkeys(progress_servers.IN_USE, True) | dict.fromkeys(progress_servers.UNUSED, False)
+    snapshot = visit(system, tmp_path, [*progress_servers.WAITS, *progress_servers.COLLECTORS, *in_use])
+    queues = [queue for queue in snapshot.facts("left_open").stalled if queue.process in in_use]
+    assert {queue.process: queue.in_use for queue in queues} == in_use
+    report = diagnose(snapshot, stall="5s")
     expected = {
         "deadlock": (True, "indicates a deadlock"),
         "signal": (True, "A signal has stopped"),
@@ -112,3 +117,14 @@ def test_only_a_deadlock_and_a_stop_signal_are_critical(system: str, tmp_path: P
     for name, (is_critical, words) in expected.items():
         assert words in findings[name].cause
         assert (findings[name].severity is Severity.CRITICAL) == is_critical, name
+    # These are sleeping or have a request in progress, and so take five times as long.
+    findings = {finding.scope["process"]: finding for finding in diagnose(snapshot, stall="1s").findings}
+    for names, severity, words in (
+        (("one-log-line", "graphite", "tls-log", "watched-log"), Severity.CRITICAL, "took nothing"),
+        (("polled-query", "pooled-query", "large-upload", "query-in-lock"), Severity.WARNING, "a reply from another"),
+        (("dns", "statsd", "high-port"), Severity.CRITICAL, "took nothing"),
+        (("broadcast", "multicast", "heartbeat"), Severity.WARNING, "has ever served"),
+    ):
+        for name in names:
+            assert words in findings[name].cause, name
+            assert findings[name].severity is severity, name

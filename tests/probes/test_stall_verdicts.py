@@ -19,13 +19,18 @@ NOW = datetime(2030, 1, 1, tzinfo=UTC)
 OUTPUT = """watched
 stalled 1 {kind} 5 {pid} 5.1 {wait} 1 0 {waiting} {connected} flags=,certain,{flags} {address}
 service 5 {workers} {age} {connections} {requests} {position}
+{demand}
+ports 1 range={ports} reserved=
 /proc/{pid}/stat:{pid} ({name}) S 1 0 0 0 -1 0 0 0 0 0 3 0 0 0 20 0 1 0 4589 1731 3519
 """
-DEFAULTS = {"kind": "tcp-listener", "address": "*:80", "pid": 9, "name": "shop", "flags": "", "active": True}
+DEFAULTS = {"kind": "tcp-listener", "address": "*:8000", "pid": 9, "name": "shop", "flags": "", "active": True}
 DEFAULTS |= {"wait": 90, "waiting": 50_000, "age": 900, "stopping": False}
+DEFAULTS |= {"demand": "demand 5 20 0 0 0", "ports": "32768 60999"}
 DEFAULTS |= dict.fromkeys(("connected", "workers", "connections", "requests", "position"), 0)
 UNIX = {"kind": "unix-listener", "address": "/run/shop.sock", "wait": 0}
 UDP = {"kind": "udp", "address": "00000000:0035", "wait": 0}
+FULL_UDP = UDP | {"address": "00000000:270F", "flags": "overflowed"}
+NO_CLIENTS = {"demand": "demand 5 0 0 0 0"}
 REQUESTS = {"connected": 5, "connections": 5, "requests": 5}
 VERDICTS = {
     "stall": ({}, "critical", "has stopped accepting"),
@@ -40,7 +45,7 @@ VERDICTS = {
     "full log queue": (REQUESTS | {"wait": 400, "flags": "collecting,polling"}, "warning", "back-pressure"),
     "collector without a reader": (REQUESTS | {"wait": 400, "flags": "collecting"}, "critical", "has stopped"),
     "stall with a timer thread": (REQUESTS | {"wait": 400, "flags": "polling"}, "critical", "has stopped"),
-    "socket unit": ({"pid": 1, "name": "systemd"}, "warning", "until shop.service has started"),
+    "socket unit": ({"pid": 1, "name": "systemd", "address": "*:80"}, "warning", "until shop.service has started"),
     "row lock": ({"kind": "tcp-accepted", "flags": "session", "wait": 900}, "info", "as a whole"),
     "slow consumer": ({"kind": "tcp-outgoing", "wait": 900}, "info", "slow consumer"),
     "another port works": ({"flags": "active"}, "warning", "as a whole"),
@@ -50,12 +55,33 @@ VERDICTS = {
     "endless requests": (REQUESTS | {"wait": 400}, "critical", "has stopped"),
     "sleeping threads": (UNIX | REQUESTS | {"flags": "sleeping"}, "info", "all workers are busy"),
     "long queries": (REQUESTS | {"wait": 400, "flags": "upstream"}, "warning", "reply from another server"),
+    "lock port": ({"waiting": 2, "flags": "overflowed", "demand": "demand 5 2 0 0 0"}, "warning", "ever served"),
+    "port checks": ({"waiting": 51, "flags": "overflowed", "demand": "demand 5 0 51 0 0"}, "warning", "ever served"),
+    "old port scan": (NO_CLIENTS | {"waiting": 30}, "warning", "ever served"),
+    "queue full of old clients": (NO_CLIENTS | {"flags": "overflowed"}, "critical", "has stopped"),
+    "one accepted client": (NO_CLIENTS | {"waiting": 1, "connections": 1}, "critical", "has stopped"),
+    "activated service": (NO_CLIENTS | {"waiting": 1, "address": "*:80"}, "critical", "has stopped"),
+    "deadlock without clients": (NO_CLIENTS | {"waiting": 1, "flags": "deadlocked"}, "critical", "a deadlock"),
+    "gate of 0.6": ({"demand": ""}, "warning", "too old to show"),
+    "gate of 0.6 with a connection": ({"demand": "", "connections": 1}, "critical", "has stopped"),
 }
 TWO_VISITS = {
     "unix queue stands still": (UNIX, {}, True),
     "unix queue has shrunk": (UNIX, {"waiting": 7}, False),
     "another process": (UNIX, {"pid": 10}, False),
     "UDP reader has ended": (UDP | {"flags": "overflowed"}, {}, True),
+    "ephemeral UDP port": (FULL_UDP | {"address": "00000000:CA6C"}, {}, False),
+    "UDP port above the range": (FULL_UDP | {"address": "00000000:CA6C", "ports": "10000 50000"}, {}, True),
+    "UDP service in a wide range": (FULL_UDP | {"ports": "1024 65535"}, {}, True),
+    "UDP clients have given up": (FULL_UDP, NO_CLIENTS, True),
+    "deadlocked UDP server": (UDP | NO_CLIENTS | {"flags": "deadlocked"}, {}, True),
+    "DNS server that also sends": (FULL_UDP | {"address": UDP["address"], "demand": "demand 5 20 0 0 90"}, {}, True),
+    "local UDP clients": (FULL_UDP | {"address": "0100007F:270F", "demand": "demand 5 20 0 30 20"}, {}, True),
+    "broadcasts": (FULL_UDP | {"demand": "demand 5 20 0 19 0"}, {}, False),
+    "ignored replies": (FULL_UDP | {"demand": "demand 5 20 0 0 20"}, {}, False),
+    "unix lock": (UNIX | NO_CLIENTS, {}, False),
+    "datagram socket with a sender": (UNIX | {"kind": "unix-datagram"}, {}, True),
+    "stray datagram": (UNIX | NO_CLIENTS | {"kind": "unix-datagram"}, {}, False),
     "UDP is read in batches": (UDP, {}, False),
     "clients have reset": (REQUESTS | {"position": 77}, {"wait": 0, "position": 0, **dict.fromkeys(REQUESTS, 0)}, True),
     "two short pauses": ({"wait": 9, "flags": "timed"}, {}, False),
@@ -99,6 +125,14 @@ def test_an_earlier_visit_shows_whether_the_queue_has_moved(first, changes, is_s
     memory = visit(first, 1000.0, []).comparison.memory
     totals = VisitTotals(key="run", taken=NOW, boot="boot", uptime=1000.0, memory=memory).pack().unpack()
     assert bool(judge(visit(first | changes, 1400.0, [totals]).facts("left_open")).offers) == is_stalled
+
+
+def test_a_socket_whose_queue_has_ever_shrunk_stays_in_use():
+    stored = []
+    for uptime, waiting in ((1000.0, 9), (1400.0, 7), (1800.0, 7)):
+        snapshot = visit(UNIX | NO_CLIENTS | {"waiting": waiting}, uptime, stored)
+        stored = [VisitTotals(key="run", taken=NOW, boot="boot", uptime=uptime, memory=snapshot.comparison.memory)]
+    assert judge(snapshot.facts("left_open")).offers
 
 
 @pytest.mark.parametrize(

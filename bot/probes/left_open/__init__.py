@@ -9,6 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from bot.core.ephemeral_ports import USUAL_PORTS, parse_ephemeral_ports
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, Probe, Reading, Sampling
 from bot.probes._shared.cgroup import parse_cgroup
@@ -18,6 +19,7 @@ from bot.probes._shared.workload import describe_process
 from bot.probes.left_open.facts import DescriptorGroup, DescriptorTable, LeftOpenFacts, StalledQueue
 from bot.probes.left_open.obstacles import explain_queue
 from bot.probes.left_open.script import GATHER, MIN_COPIES, MIN_INTERVAL_SECONDS, SCRIPT
+from bot.probes.left_open.usage import Demand, is_in_use
 from bot.probes.netns import label_namespaces
 
 __all__ = ["MIN_INTERVAL_SECONDS", "PROBE", "SCRIPT", "LeftOpenFacts", "parse"]
@@ -33,11 +35,15 @@ _SERVICE_ROW = re.compile(
     rf"service (?P<inode>{_NUMBER}) (?P<workers>{_NUMBER}) (?P<age>{_NUMBER}) (?P<connections>{_NUMBER}) "
     rf"(?P<requests>{_NUMBER}) (?P<position>{_NUMBER})"
 )
+_DEMAND_ROW = re.compile(rf"demand {' '.join([f'(-?{_NUMBER})'] * 5)}")
+"""A difference is negative if its counter has wrapped."""
+_PORTS_ROW = re.compile(rf"ports ({_NUMBER}) range=([0-9\s]*) reserved=([0-9,-]*)")
 _TABLE_ROW = re.compile(rf"table {' '.join([f'({_NUMBER})'] * 6)} ({_SECONDS})")
 _GROUP_ROW = re.compile(
     rf"descriptors (?P<count>{_NUMBER}) (?P<used>{_NUMBER}) (?P<pid>{_NUMBER}) (?P<kind>[a-z-]+) "
     rf"(?P<peer>{_NUMBER}) ?(?P<name>.*)"
 )
+_DETAIL_ROWS = (_SERVICE_ROW, _DEMAND_ROW, _PORTS_ROW, _GROUP_ROW)
 _MAPPED_IPV4 = re.compile(r"^\[::ffff:([0-9.]+)\]")
 _LABELS = {
     "tcp-listener": ("TCP listeners", "on"),
@@ -77,11 +83,15 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> LeftOpenFact
     recheck_lines = []
     groups = _parse_groups(lines, stats)
     services = {row["inode"]: row.groupdict() for row in map(_SERVICE_ROW.fullmatch, lines) if row}
+    demands = {row[1]: Demand(*map(int, row.groups()[1:])) for row in map(_DEMAND_ROW.fullmatch, lines) if row}
+    ports_by_netns = {row[1]: parse_ephemeral_ports(row[2], row[3]) for row in map(_PORTS_ROW.fullmatch, lines) if row}
     for line in lines:
         # A process without a stat line exited while it was being watched.
         if row := _STALLED_ROW.fullmatch(line):
             if int(row["pid"]) in stats:
                 queue = _build_queue(row, services.get(row["inode"], {}), describe(row["netns"], int(row["pid"])))
+                ports = ports_by_netns.get(queue.netns, USUAL_PORTS)
+                queue = queue.model_copy(update={"in_use": is_in_use(queue, demands.get(row["inode"]), ports)})
                 stalled.append(explain_queue(queue, row["flags"].split(","), configs, other_facts))
         elif row := _TABLE_ROW.fullmatch(line):
             netns, pid = row[1], int(row[2])
@@ -89,7 +99,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> LeftOpenFact
                 tables.append(_build_table(row, groups.pop(pid, []), describe(netns, pid)))
         elif row := re.fullmatch(rf"not-listed (?:tcp|udp|unix) ({_NUMBER})", line):
             unlisted_netns.append(row[1])
-        elif not (line.startswith("/proc/") or _GROUP_ROW.fullmatch(line) or _SERVICE_ROW.fullmatch(line)):
+        elif not (line.startswith("/proc/") or any(row.fullmatch(line) for row in _DETAIL_ROWS)):
             recheck_lines.append(line)
     return LeftOpenFacts(
         **_parse_dead_sockets(recheck_lines),

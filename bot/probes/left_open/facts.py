@@ -14,7 +14,6 @@ PORT_RESERVERS = frozenset({"conmon", "crio", "dockerd", "kube-proxy"})
 """They bind a published port so that nobody else can, and never serve it. Clients arrive only if NAT is missing."""
 _MIN_CONNECTIONS = 3
 _MIN_BYTES = 4_096
-_FIRST_EPHEMERAL_PORT = 32_768
 _MIN_WAIT_SECONDS = 10
 """A client may pause between batches of a long response."""
 _MAX_UNREAD_CONNECTIONS = 100
@@ -111,6 +110,10 @@ class StalledQueue(InProcess):
     """A number that changes with progress: the bytes read, or for a listener a checksum of its connections."""
     unit_starting: bool = False
     """Whether its unit has yet to become active. Otherwise, "starting" is inferred from the age of the process."""
+    in_use: Annotated[bool | None, NULL_MEANS_ABSENT] = True
+    """Whether there is evidence that the process serves this socket: it has accepted a connection, has taken from the
+    queue since the previous visit, or has a socket unit for it, or clients are relying on it. Null if a gate or
+    recording of 0.6 or earlier reads too little to decide."""
 
     @computed_field
     @property
@@ -120,9 +123,11 @@ class StalledQueue(InProcess):
             return False
         if self.deadlocked or self.obstacle in ("stopped", "paused"):
             return True
+        if not self.in_use:
+            return False
         if self.kind == "udp":
-            # A program may read its datagrams in batches, or ignore the replies to those that it sends.
-            return self.overflowed and self.port < _FIRST_EPHEMERAL_PORT
+            # A program may read its datagrams in batches.
+            return self.overflowed
         if self.kind.endswith("accepted"):
             return self.never_read >= _MIN_CONNECTIONS
         return not self.kind.endswith("outgoing")

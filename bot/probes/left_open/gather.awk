@@ -35,8 +35,8 @@ function left_open(   i, before, had_queue, has_unix_server, records, entered, s
 }
 
 # Returns whether a socket of a protocol has a receive queue. In the host's own namespace, it must have had one in the
-# first sample too, and a UDP socket must still be receiving, or have overflowed on a port below 32768: many programs
-# never read a socket that they only send on.
+# first sample too, and a UDP socket must still be receiving, or have overflowed on a port that is not ephemeral: many
+# programs never read a socket that they only send on.
 # In the first sample, it writes the `backlog` records.
 function left_open_has_backlog(i, protocol, before,   k, path, line, word, rows, state, found, tcp_state_code, queues,
     inode, drops, has_overflowed) {
@@ -52,7 +52,7 @@ function left_open_has_backlog(i, protocol, before,   k, path, line, word, rows,
       # A FIN counts as one byte.
       if (inode !~ /^[1-9]/ || queues ~ /:00000001$/ && !is_listen_state(tcp_state_code)) continue
       state = protocol == "udp" ? queues ":" drops : "-"
-      has_overflowed = drops > 0 && word[2] ~ /:[0-7]...$/
+      has_overflowed = drops > 0 && !left_open_is_ephemeral(word[2])
       if (SAMPLE == 1) {
         if (found++ < 100) carry("backlog " inode " " state)
       } else if (i != OWN || !has_record("backlog-listed")) {
@@ -64,6 +64,14 @@ function left_open_has_backlog(i, protocol, before,   k, path, line, word, rows,
     close(path)
   }
   return found + 0
+}
+
+# Returns whether an address of /proc/net/udp has a port that `EphemeralPorts` classifies as ephemeral on the host.
+function left_open_is_ephemeral(address,   bounds, port) {
+  split(file_text("/proc/sys/net/ipv4/ip_local_port_range"), bounds)
+  port = substr(address, length(address) - 3)
+  if (port < sprintf("%04X", LEFT_OPEN_SERVICE_PORTS_END)) return 0
+  return port >= sprintf("%04X", bounds[1]) && port <= sprintf("%04X", bounds[2])
 }
 
 # Writes the `fd-table` records, from the sizes that `socket_fds` asks for. Before Linux 6.2 these are 0, and the

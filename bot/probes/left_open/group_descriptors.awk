@@ -61,7 +61,7 @@ function report_descriptors(before, after, seconds,   key, part, pid, group, ino
     inode = substr(before[key], 9, length(before[key]) - 9)
     if (!(key in after) || after[key] != before[key]) used[group]++
     else if (inode in first_taken && taken[inode] > first_taken[inode] + 1) used[group]++
-    else if (inode in listed && is_waiting_for_reply(inode) && send_age[inode] < REPLY_SECONDS) used[group]++
+    else if (inode in listed && is_unanswered(inode) && send_age[inode] < REPLY_SECONDS) used[group]++
   }
   for (key in after) {
     split(key, part, SUBSEP)

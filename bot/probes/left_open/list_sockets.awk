@@ -25,15 +25,15 @@ function add_socket(inode, id, socket_kind, socket_name, socket_service, waiting
   amount[inode] = waiting + 0
 }
 
-# Returns the command that runs ss in a namespace.
-function ss_command(id, pid, arguments) {
+# Returns the command that runs a tool in a namespace.
+function namespace_command(id, pid, arguments) {
   return "exec " (id == ENVIRON["NETNS_SELF"] ? "" : "nsenter -t " (pid + 0) " -n ") arguments " 2>/dev/null"
 }
 
 # Lists the TCP sockets. Returns whether ss answered.
 function list_tcp(id, pid,   command, answered, state, receive_queue, send_queue, waiting, local, remote, port, inode) {
   command = id in only_listeners ? " ss -tlne" : " ss -tanie exclude time-wait exclude syn-recv"
-  command = ss_command(id, pid, unprivileged command)
+  command = namespace_command(id, pid, unprivileged command)
   while ((command | getline) > 0) {
     if (!answered) answered = /Recv-Q/
     if (!/^[ \t]/) {
@@ -66,6 +66,8 @@ function list_tcp(id, pid,   command, answered, state, receive_queue, send_queue
       acknowledged[inode] = field("bytes_acked")
       age[inode] = field("lastrcv") / 1000
       send_age[inode] = field("lastsnd") / 1000
+      segments_in[inode] = field("data_segs_in")
+      segments_out[inode] = field("data_segs_out")
     } else if (state ~ /^(ESTAB|CLOSE-WAIT)$/) {
       # A connection that was not accepted has no inode, and has sent nothing since the handshake.
       if (!admitted[port, remote]++ && round > 1) arrivals[port]++
@@ -73,34 +75,51 @@ function list_tcp(id, pid,   command, answered, state, receive_queue, send_queue
       # A client that gave up has left its request, which a port scan does not.
       if (state == "ESTAB" || waiting) has_client[port] = 1
       if (field("lastsnd") / 1000 > longest_wait[port]) longest_wait[port] = field("lastsnd") / 1000
+      # The last ACK came with the client's FIN. A port check closes at once, but a client waits for a greeting.
+      if (state != "ESTAB" && !waiting && field("lastsnd") - field("lastack") < 200) port_checks[port, round]++
+      else if (state == "ESTAB" || field("lastack") < 60000) recent_clients[port, round]++
     }
   }
   close(command)
   return answered
 }
 
-# Lists the UDP sockets, and counts the datagrams that processes have read in the namespace.
-function list_udp(id, pid,   k, path, rows, count, local, queues, inode) {
+# Stores a namespace's totals for this round: the datagrams that processes have read and sent, and the broadcast and
+# multicast packets that it has received.
+function count_datagrams(id, pid,   files, k, path) {
+  for (k = split("snmp snmp6 netstat", files); k; k--) {
+    path = "/proc/" pid "/net/" files[k]
+    while ((getline <path) > 0) {
+      if ($1 == "Udp:" || $1 == "Udp6InDatagrams") datagrams_read[id, round] += $2
+      if ($1 == "Udp:") datagrams_sent[id, round] += $5
+      if ($1 == "Udp6OutDatagrams") datagrams_sent[id, round] += $2
+      if ($1 == "IpExt:") broadcasts[id, round] += $4 + $6 # InMcastPkts and InBcastPkts
+      if ($1 == "Ip6InMcastPkts") broadcasts[id, round] += $2
+    }
+    close(path)
+  }
+  if (datagrams_read[id, round] != datagrams_read[id, 1]) reads_datagrams[id] = 1
+}
+
+# Lists the UDP sockets. Returns whether their table could be read.
+function list_udp(id, pid,   k, path, rows, local, remote, queues, inode) {
   for (k = 0; k < 2; k++) {
     path = "/proc/" pid "/net/udp" (k ? 6 : "")
     while ((getline <path) > 0) {
       rows++
       local = $2
+      remote = $3
       queues = $5
       inode = $10
       if (inode !~ /^[1-9]/) continue
       add_socket(inode, id, "udp", local, id " " inode, from_hex(substr(queues, 10)))
       drops[inode] = $13
-    }
-    close(path)
-    path = "/proc/" pid "/net/snmp" (k ? 6 : "")
-    while ((getline <path) > 0) {
-      if ($1 == "Udp:" || $1 == "Udp6InDatagrams") count += $2
+      is_connected[inode] = remote !~ /:0000$/
+      if (remote ~ /(7F|^0+1000000):/) has_local_client[id, substr(remote, length(remote) - 3)] = 1 # 127/8 or ::1
     }
     close(path)
   }
-  if (round > 1 && count != datagrams[id]) reads_datagrams[id] = 1
-  datagrams[id] = count
+  count_datagrams(id, pid)
   return rows
 }
 
@@ -115,7 +134,7 @@ function unsigned(inode) { return sprintf("%.0f", inode < 0 ? inode + 4294967296
 
 # Lists the unix sockets, except those with a line break in their name. Returns whether ss answered.
 function list_unix(id, pid,   command, answered, type, state, receive_queue, send_queue, inode, path, k) {
-  command = ss_command(id, pid, "ss -xan not src '*\n*'")
+  command = namespace_command(id, pid, "ss -xan not src '*\n*'")
   while ((command | getline) > 0) {
     if (!answered) answered = /Recv-Q/
     if (NF < 8 || $1 !~ /^u_/) continue
@@ -142,6 +161,8 @@ function list_unix(id, pid,   command, answered, type, state, receive_queue, sen
     } else {
       # A client has no peer until it is accepted.
       if (state == "ESTAB" && peer[inode] == "0" && !admitted[inode]++ && round > 1) arrivals[id]++
+      # Nor has it one after the server has closed, but that discards its request.
+      if (peer[inode] == "0" && send_queue) recent_clients[id, round]++
       path = peer[inode] in name ? name[peer[inode]] : "*"
       add_socket(inode, id, "unix-outgoing", path, id " " path, receive_queue)
     }

@@ -17,6 +17,7 @@ class RememberedQueue(FrozenModel):
     connections: int
     position: int
     stalled_seconds: float
+    in_use: bool | None = None
 
 
 class QueueMemory(FrozenModel):
@@ -33,14 +34,16 @@ def remember_queues(facts: LeftOpenFacts) -> QueueMemory:
 
 
 def compare_queues(facts: LeftOpenFacts, memory: QueueMemory, gap_seconds: float) -> LeftOpenFacts:
-    """Return the facts with `stalled_seconds` covering the time since the visit that `memory` is from."""
+    """Return the facts with `stalled_seconds` and `in_use` covering the time since the visit that `memory` is from."""
     earlier_queues = {(queue.pid, queue.inode): queue for queue in memory.queues}
 
     def compare(queue: StalledQueue) -> StalledQueue:
         earlier = earlier_queues.get((queue.pid, queue.inode))
         if earlier is None or gap_seconds > MAX_GAP_SECONDS:
             return queue
-        return queue.model_copy(update={"stalled_seconds": _measure_stall(queue, earlier, gap_seconds)})
+        in_use = earlier.in_use or _has_progressed(queue, earlier) or queue.in_use
+        seconds = _measure_stall(queue, earlier, gap_seconds)
+        return queue.model_copy(update={"stalled_seconds": seconds, "in_use": in_use})
 
     return facts.model_copy(update={"stalled": [compare(queue) for queue in facts.stalled]})
 

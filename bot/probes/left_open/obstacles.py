@@ -31,6 +31,8 @@ def explain_queue(
         if queue.pid == 1 and units.manager == "systemd":
             return _assign_to_activated_service(queue, units)
         unit = units.units.get(queue.unit)
+        if queue.kind.endswith("listener") and find_socket_unit(units, queue.address):
+            queue = queue.model_copy(update={"in_use": True})
     is_helper = queue.kind.endswith("outgoing") and unit is not None and unit.main_pid != queue.pid
     serves_another_port = queue.kind.endswith("listener") and "active" in flags
     # A slow reader's window stays closed long after its last read, so the timers of a transfer prove nothing.

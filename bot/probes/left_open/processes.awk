@@ -14,6 +14,7 @@ function read_descriptors(targets,   command, pid, descriptor, target, inode) {
     inode = target
     gsub(/^socket:.|.$/, "", inode)
     if (inode in listed) update_owner(inode, pid, descriptor)
+    if (inode in segments_out) connection_at[pid, sprintf("0x%x", descriptor)] = inode
     if (!holds[inode, pid]++ && length(holders[inode]) < 2000) holders[inode] = holders[inode] " " pid
   }
   close(command)
@@ -68,9 +69,10 @@ function any_ran(pid_list,   pids, k, pid) {
   return 0
 }
 
-# Stores the kernel functions that the threads of the selected processes are waiting in, and counts in `lock_waits` the
-# threads that are waiting for a futex without a timeout.
-function read_waits(   pid, files, command, part, thread, function_name, operation, timeout, is_in_futex) {
+# Stores the kernel functions that the threads of the selected processes are waiting in. `lock_waits` counts the threads
+# that are waiting for a futex without a timeout, and `known_waits` those that cannot be polling a TCP connection.
+# `has_reader` has the connections that a thread is blocked on.
+function read_waits(   pid, files, command, part, thread, function_name, descriptor, operation, timeout, wait_of) {
   for (pid in sampled) files = files " /proc/" pid "/task/*/wchan /proc/" pid "/task/*/syscall"
   if (files == "") return
   command = "for file in" files "; do echo $file; done | xargs grep -sH . 2>/dev/null"
@@ -81,8 +83,13 @@ function read_waits(   pid, files, command, part, thread, function_name, operati
     if (part[6] == "wchan") {
       function_name = part[7]
       if (!index(waits[pid], " " function_name " ")) waits[pid] = waits[pid] " " function_name " "
-      is_in_futex[thread] = function_name ~ /futex/
-    } else if (is_in_futex[thread]) {
+      wait_of[thread] = function_name
+      known_waits[pid] += function_name ~ /futex|nanosleep|accept|^do_wait$|pipe_|sigtimedwait|more_packets|^unix_/
+    } else if (wait_of[thread] ~ /sk_wait_data|wait_woken/ && NF > 3) {
+      descriptor = $2
+      has_reader[connection_at[pid, descriptor]] = 1
+      known_waits[pid]++
+    } else if (wait_of[thread] ~ /futex/) {
       operation = $3
       timeout = $5
       lock_waits[pid] += timeout == "0x0"

@@ -12,11 +12,26 @@ function is_own_peer(inode,   other) {
   return holders[inode] == " " owner[inode] && holders[other] == holders[inode]
 }
 
-# Returns whether a process has sent a request on a connection of its own, and has had no reply.
-function is_waiting_for_reply(inode) {
+# Returns whether a process was the last to send on a connection of its own.
+function is_unanswered(inode) {
   if (kind[inode] != "tcp-outgoing" || has_left[inode] || amount[inode]) return 0
   # The SYN counts as one byte. A request can follow the previous reply within one tick of the timers.
   return acknowledged[inode] > 1 && send_age[inode] <= age[inode]
+}
+
+# Returns whether a connection carries messages that get no reply, such as logs or metrics: small ones, sent over time,
+# and many more than a handshake accounts for. A large request has full segments, and a small one is sent at once.
+function is_one_way(inode,   min_segments) {
+  min_segments = 8 * segments_in[inode] + (inode in has_reader ? 10 : 2)
+  if (segments_out[inode] < min_segments || acknowledged[inode] > 1000 * segments_out[inode]) return 0
+  return age[inode] - send_age[inode] > 1
+}
+
+# Returns whether a thread of a process could notice a reply on a connection.
+function may_await_reply(pid, inode) {
+  if (inode in has_reader || known_waits[pid] < length(states[pid, 2])) return 1
+  # A client may sleep between attempts to read.
+  return taken[inode] && waits[pid] ~ /nanosleep/
 }
 
 # Returns whether an accepted connection may have a request without a reply. A unix socket has no timers.
@@ -30,11 +45,14 @@ function has_moved(inode) {
   return taken[inode] > first_taken[inode] + 1 || acknowledged[inode] > first_acknowledged[inode] + 0
 }
 
-# Stores a flag in `socket_flags` for each process that holds a socket.
+# Stores a flag in `socket_flags`.
+function add_flag(pid, flag) {
+  if (!index(socket_flags[pid], flag)) socket_flags[pid] = socket_flags[pid] flag
+}
+
+# Stores a flag for each process that holds a socket.
 function flag_holders(inode, flag,   pids, k) {
-  for (k = split(holders[inode], pids); k; k--) {
-    if (!index(socket_flags[pids[k]], flag)) socket_flags[pids[k]] = socket_flags[pids[k]] flag
-  }
+  for (k = split(holders[inode], pids); k; k--) add_flag(pids[k], flag)
 }
 
 # Counts an accepted connection for its service.
@@ -55,7 +73,7 @@ function count_connection(inode,   key) {
 }
 
 # Summarizes all sockets by service and by process.
-function survey_sockets(   inode) {
+function survey_sockets(   inode, pids, k) {
   for (inode in listed) {
     if (kind[inode] ~ /accepted/) count_connection(inode)
     if (!(inode in owner)) continue
@@ -64,7 +82,10 @@ function survey_sockets(   inode) {
     if (kind[inode] ~ /listener/) listener_of[service[inode]] = inode
     if (is_own_peer(inode)) continue
     if (is_waiting_for_peer(inode)) flag_holders(inode, ",sending")
-    if (is_waiting_for_reply(inode) && !has_moved(inode)) flag_holders(inode, ",upstream")
+    if (!is_unanswered(inode) || has_moved(inode) || is_one_way(inode)) continue
+    for (k = split(holders[inode], pids); k; k--) {
+      if (may_await_reply(pids[k], inode)) add_flag(pids[k], ",upstream")
+    }
   }
 }
 
@@ -82,7 +103,31 @@ function describe_socket(inode,   key, flags) {
   return flags
 }
 
-# Prints a "stalled" and a "service" row for each owner and service with sockets that are still pending.
+# Prints "demand INODE CLIENTS PORT_CHECKS BROADCASTS REPLIES". usage.py describes the fields.
+function report_demand(inode,   id, clients, port, replies) {
+  id = space[inode]
+  clients = recent_clients[kind[inode] == "unix-listener" ? id : service[inode], round]
+  if (kind[inode] == "unix-datagram") clients = senders[inode] != ""
+  if (kind[inode] == "udp" && !is_connected[inode]) clients = drops[inode] - first_drops[inode]
+  port = substr(name[inode], length(name[inode]) - 3)
+  if (any_ran(holders[inode]) && !((id, port) in has_local_client)) {
+    replies = datagrams_sent[id, round] - datagrams_sent[id, 1]
+  }
+  printf "demand %s %.0f %d", inode, clients, port_checks[service[inode], round]
+  printf " %.0f %.0f\n", broadcasts[id, round] - broadcasts[id, 1], replies
+}
+
+# Prints the ephemeral range of a namespace, and the ports that are reserved in it.
+function report_ports(id,   command, prefix, range, reserved) {
+  prefix = " /proc/sys/net/ipv4/ip_local_"
+  command = namespace_command(id, listings["udp " id], "grep -h ." prefix "port_range" prefix "reserved_ports")
+  command | getline range
+  command | getline reserved
+  close(command)
+  print "ports " id " range=" range " reserved=" reserved
+}
+
+# Prints a "stalled", a "service" and a "demand" row for each owner and service with sockets that are still pending.
 function report_queues(seconds, sampled_seconds,   inode, pid, key, first, count, unread, waiting, grown, oldest,
     certain, bytes_read, printed, pids) {
   survey_sockets()
@@ -113,5 +158,7 @@ function report_queues(seconds, sampled_seconds,   inode, pid, key, first, count
     printf "service %s %d %.0f", inode, count_workers(pids), youngest_age(pids)
     printf " %d %d", connections[service[inode]], requests[service[inode]]
     printf " %.0f\n", kind[inode] ~ /listener/ ? inode_sum[service[inode]] : bytes_read[key]
+    report_demand(inode)
+    if (kind[inode] == "udp" && !has_ports_row[space[inode]]++) report_ports(space[inode])
   }
 }

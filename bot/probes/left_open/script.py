@@ -1,5 +1,6 @@
 """Shell program of the `left_open` probe: `GATHER` selects what to watch, and `SCRIPT` watches it."""
 
+from bot.core.ephemeral_ports import DEFAULT_PORTS
 from bot.core.visit.probe import Gather
 from bot.core.visit.records import READ_RECORDS, RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
@@ -23,6 +24,7 @@ GATHER = Gather(
         LEFT_OPEN_MAX_SOCKETS=20_000,
         LEFT_OPEN_MAX_ROWS=2_000,
         LEFT_OPEN_MAX_TABLES=8,
+        LEFT_OPEN_SERVICE_PORTS_END=DEFAULT_PORTS.start,
     ),
 )
 
