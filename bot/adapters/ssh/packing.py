@@ -33,7 +33,7 @@ def wrap_packed(name: str, text: str, known: Mapping[str, str], nonce: str, *, b
     delta = "\n".join(_replace_repeats(text.split("\n"), known_lines))
     compressed = gzip.compress(delta.encode(), compresslevel=6, mtime=0)
     # Only bash would leave raw bytes on its input for gzip to read, and base64 would add a third.
-    printf_format = _SPECIAL_BYTE.sub(lambda match: _ESCAPES[match[0]], compressed)
+    printf_format = _SPECIAL_BYTE.sub(_escape, compressed)
     variables = " ".join(f'"${variable}"' for variable in (*known, "delta_"))
     expand = f"known={len(known_lines)} && printf '%s\\n' {variables} | {EXPAND_REFERENCES}"
     # Depending on the shell and its locale, a length is in characters or in bytes.
@@ -43,6 +43,14 @@ def wrap_packed(name: str, text: str, known: Mapping[str, str], nonce: str, *, b
         "unset packed_ delta_\n"
     )
     return wrap_upload("packed_", printf_format.decode("ascii", "surrogateescape"), nonce, bulk=bulk) + unpack.encode()
+
+
+def _escape(match: re.Match[bytes]) -> bytes:
+    """An octal escape needs its leading zeros only before a digit. Without them, an upload is 2% smaller."""
+    escape = _ESCAPES[match[0]]
+    if escape.startswith(b"\\0") and not match.string[match.end() : match.end() + 1].isdigit():
+        return b"\\%o" % ord(match[0])
+    return escape
 
 
 def _replace_repeats(lines: Sequence[str], known_lines: Sequence[str]) -> Iterator[str]:
