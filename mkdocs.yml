@@ -96,6 +96,7 @@ nav:
       - reference/actions.md
       - reference/safeguards.md
       - reference/verification.md
+      - reference/replicas.md
       - reference/lost-changes.md
       - reference/audit-events.md
       - reference/playbook-format.md

@@ -196,7 +196,7 @@ class OperationsService:
         with early_verdict.report_if_slow(lambda: _wrap_verdict(get_verdict()), "preparing fixes"):
             host_reports = await asyncio.gather(*map(propose, plan.hosts, host_reports))
             await close_after_diagnosis(self.change_service, plan, host_reports)
-        report = build_report(plan, host_reports, self.clock.now())
+        report = build_report(plan, await self._combine_cards(plan, host_reports), self.clock.now())
         unlogged = await record_run(self.store, request, report)
         report = watch.add_open_losses(await self._record_result(plan, report, silences, now))
         if request.with_leads:
@@ -205,6 +205,12 @@ class OperationsService:
         report = report.model_copy(update={"unlogged": unlogged})
         # Quoted lines are added last, so that nothing that is stored or posted has them.
         return add_quoted_lines(report, quotes) if request.quote_logs else report
+
+    async def _combine_cards(self, plan: PlannedRun, reports: Sequence[HostReport]) -> Sequence[HostReport]:
+        """Only a run that is answered in Slack has cards."""
+        if plan.request.actor.kind not in ("slack", "alert"):
+            return reports
+        return await self.change_service.combine_proposals(reports, plan.request.actor, plan.run)
 
     async def _plan_diagnosis(self, request: RunRequest, run: str) -> PlannedRun:
         node_request = replace(request, target=await self._resolve_target(request.target))

@@ -51,7 +51,10 @@ async def test_a_reload_may_change_the_pid(fleet, netdiag):
     record = await request_and_approve(netdiag, HOST, "service.reload")
     assert await run_on(fleet, HOST, "cat /run/replica.pid") != old_pid
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.NOT_MEASURED)
-    assert record.effect_note == f"replica is accepting connections on :{PORT}, but no client was seen"
+    assert (
+        record.effect_note
+        == f"replica is accepting connections on :{PORT}, but no client was seen. Responses: not checked."
+    )
 
 
 async def test_a_fix_is_only_applied_until_the_recheck_sees_a_client(fleet, netdiag, monkeypatch):

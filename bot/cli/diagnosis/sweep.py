@@ -196,7 +196,7 @@ async def _run_once(settings: Settings, name: str, output: Format) -> int:
         _print_digest(requested_sweep, finished_run.digest, output, full=True)
         if output is Format.TEXT:
             for record in await app.store.list(states=(ChangeState.PENDING,)):
-                if record.run == finished_run.digest.run:
+                if record.run == finished_run.digest.run and not record.is_combined_rollout:
                     text = f"{format_title(record)} on {record.change.host}"
                     line = Text.assemble("proposed: ", (sanitize_text(text, 200), "bold"))
                     terminal.stdout().print(line.append(f"  netdiag approve {record.change.id}", style="dim"))

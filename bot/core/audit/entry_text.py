@@ -60,6 +60,7 @@ STATEMENTS: Mapping[str, tuple[Statement, ...]] = {
         _brief_statement("needs", "{approval}"),
         Statement("policy", "{change.policy_version}"),
     ),
+    "ChangeCombined": (_brief_statement("the proposal", "{note}"),),
     "ChangeAskedAgain": (_brief_statement("requested again by run", "{run}"),),
     "ChangeReplaced": (_brief_statement("", "{reason}"),),
     "ProposalRefused": (

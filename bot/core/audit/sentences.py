@@ -35,6 +35,7 @@ SENTENCES: Mapping[str, tuple[str, ...]] = {
     "ChangeProposed next": ("{CHANGE} is next (already approved)",),
     "ChangeProposed undo": ("netdiag started a rollback with {CHANGE}", ": {change.reason}"),
     "ProposalRefused": ("netdiag could not propose {summary:quote} on {host}", ": {reason}"),
+    "ChangeCombined": ("{CHANGE} {note}",),
     "ChangeAskedAgain": ("{WHO} requested {CHANGE} again while it was still open",),
     "ChangeReplaced": ("{CHANGE} was {reason}",),
     "VoteCast": ("{WHO} approved {CHANGE}", ", {votes} of {needed} approvals", _REASON_SUFFIX),

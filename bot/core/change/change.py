@@ -4,6 +4,7 @@ import hashlib
 import re
 from collections.abc import Mapping
 from enum import StrEnum
+from http import HTTPStatus
 from typing import Any, Literal
 
 from pydantic import Field
@@ -214,6 +215,51 @@ class LaterStep(FrozenModel):
     """Whether it activates the earlier steps, as a reload does. It runs again after they are rolled back."""
 
 
+class CheckResult(FrozenModel):
+    """One result of a check of `workload`."""
+
+    workload: Workload
+    kind: Literal["http", "health"]
+    name: str
+    """The name under `expect.http`, or of the workload for a health check."""
+    problem: str = ""
+    """Why it failed, such as "status 500"."""
+    status: int = 0
+    """The HTTP status; 0 if none arrived."""
+    unread: str = ""
+    """Why it could not be run."""
+
+    @property
+    def label(self) -> str:
+        return f"HTTP check {self.name}" if self.kind == "http" else f"health check of {self.name}"
+
+    @property
+    def passes(self) -> bool:
+        return not (self.problem or self.unread)
+
+    @property
+    def shows_outage(self) -> bool:
+        """No answer, or a server error. With any other wrong answer, the check itself may be at fault."""
+        return bool(self.problem) and not 0 < self.status < HTTPStatus.INTERNAL_SERVER_ERROR
+
+    @property
+    def answer(self) -> str:
+        return self.problem or (f"status {self.status}" if self.status else "healthy")
+
+
+class ServiceReview(FrozenModel):
+    """What netdiag found, when it proposed a change, about the service that the change interrupts."""
+
+    checks: tuple[CheckResult, ...] = ()
+    """The checks that will verify its answers, with their results at that time."""
+    unverified: str = ""
+    """Why there is none, and how to declare one."""
+    is_down: bool = False
+    has_serving_replica: bool = False
+    warning: str = ""
+    """That it is the last replica that is serving, or that others could not be read."""
+
+
 class Outline(FrozenModel):
     """What an approver reads about the change on one host."""
 
@@ -224,6 +270,8 @@ class Outline(FrozenModel):
     rollback: str
     not_fixed: str
     keep: str
+    unverified: str = _omit_if_empty()
+    replicas: str = _omit_if_empty()
 
 
 class OtherHost(FrozenModel):
@@ -236,6 +284,7 @@ class OtherHost(FrozenModel):
     steps: tuple[Argv, ...]
     outline: Outline | None = _omit_if_empty(None)
     reverts: str = _omit_if_empty()
+    combines: str = _omit_if_empty()
 
 
 class Change(FrozenModel):
@@ -291,6 +340,9 @@ class Change(FrozenModel):
     """The hosts of `target` that were left out because they already had the requested state."""
     left_out: tuple[str, ...] = _omit_if_empty(())
     """For the rollback of a rollout: each changed host that cannot be rolled back, as "HOST: REASON"."""
+    service: ServiceReview | None = _omit_if_empty(None)
+    combines: str = _omit_if_empty()
+    """In a rollout that stands in for the proposals of several hosts: the ID of this host's proposal."""
 
     def canonical_json(self) -> bytes:
         document = self.model_dump(mode="json", by_alias=True)
@@ -303,7 +355,7 @@ class Change(FrozenModel):
     @property
     def is_proposed_fix(self) -> bool:
         """Whether only a finding justifies it. A request has a reason, and a later step completes an earlier one."""
-        return bool(self.finding) and not (self.reason or self.reverts or self.follows)
+        return bool(self.finding) and not (self.reason or self.reverts or (self.follows and not self.combines))
 
     @property
     def digest(self) -> str:

@@ -104,7 +104,9 @@ class EscalationLevel:
 
 
 def is_waiting(record: ChangeRecord, now: datetime) -> bool:
-    return record.state is ChangeState.PENDING and now < parse_timestamp(record.change.expires)
+    """Whether approvers are asked for it. For a combined proposal, they are asked for its rollout instead."""
+    is_open = record.state is ChangeState.PENDING and now < parse_timestamp(record.change.expires)
+    return is_open and not record.is_combined
 
 
 def is_acknowledged(record: ChangeRecord, state: NoticeState) -> bool:

@@ -15,6 +15,7 @@ from bot.core.frozen_model import FrozenModel
 from bot.core.text import format_first_names
 
 NOT_RUNNING = "is not running"
+WILDCARDS = ("*", "0.0.0.0", "::")  # noqa: S104 - nothing is bound
 MIN_ARRIVALS = 2
 """One connection in a namespace's counter could be netdiag's own login."""
 
@@ -84,6 +85,8 @@ class ListenerState:
     """Its namespace's total of incoming connections, or of read datagrams. None if another server shares it."""
     unrelated: frozenset[str] = frozenset()
     """The other connections that `arrivals` includes, such as SSH logins."""
+    namespace: str = ""
+    """The label of a TCP listener's network namespace."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,6 +98,14 @@ class WorkloadState:
     listeners: Mapping[Listener, ListenerState] = field(default_factory=dict)
     senders: frozenset[Listener] = frozenset()
     """The UDP sockets that appear to be for its own queries, logs or metrics. They need not come back."""
+    exists: bool = True
+    """False for a container that the engine does not have."""
+    restarts: int | None = None
+    """How often its manager has started it again automatically. None if that is not reported."""
+    health: Literal["", "starting", "healthy", "unhealthy"] = ""
+    """The worst verdict of its containers' health checks."""
+    published_ports: frozenset[int] = frozenset()
+    """The host's TCP ports that lead to its containers."""
 
 
 def list_missing_listeners(baseline: Baseline, state: WorkloadState) -> list[Listener]:

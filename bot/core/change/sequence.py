@@ -40,6 +40,8 @@ def _make_step(first_change: Change, index: int) -> Change:
             "step": step_number,
             "later": first_change.later[index + 1 :],
             "follows": first_change.id,
+            "others": (),
+            "combines": "",
         }
     )
 

@@ -59,8 +59,9 @@ def describe_other_hosts(change: Change) -> str:
     if not is_disruptive(change):
         return f"{change.host} first, then {', '.join(list_hosts(change)[1:])}; stops at the first failure"
     order = f"one at a time ({', '.join(list_hosts(change))})"
-    if change.plan.workloads:
-        timeout = format_exact_duration(change.plan.ready_timeout)
+    steps = list_steps(change)
+    if list_workloads(steps):
+        timeout = format_exact_duration(max(step.plan.ready_timeout for step in steps))
         return f"{order}; continues only when a host is ready, and stops if that takes more than {timeout}"
     return f"{order}; stops at the first failure"
 
@@ -88,6 +89,8 @@ def outline_change(change: Change) -> Outline:
         rollback=describe_undo(change),
         not_fixed=plans[-1].not_fixed,
         keep=describe_persistence(change),
+        unverified=change.service.unverified if change.service else "",
+        replicas=change.service.warning if change.service else "",
     )
 
 
@@ -127,7 +130,9 @@ def describe_verification(change: Change) -> str:
     steps = list_steps(change)
     if services := [str(workload) for workload in list_workloads(steps) if workload.kind != "process"]:
         timeout = format_exact_duration(max(step.plan.ready_timeout for step in steps))
-        return f"netdiag waits up to {timeout} for {', '.join(services)} to be ready, and may connect to idle ports"
+        checks = [check.label for check in change.service.checks] if change.service else []
+        goal = f"to be ready and pass the {' and the '.join(checks)}" if checks else "to be ready"
+        return f"netdiag waits up to {timeout} for {', '.join(services)} {goal}, and may connect to idle ports"
     if change.plan.runs:
         verification = "the script's exit status is checked"
     else:
@@ -196,9 +201,11 @@ def list_caveats(change: Change) -> list[tuple[str, list[tuple[str, str]]]]:
     Each label has its text for each group of hosts. A text may be empty.
     """
     return [
+        ("Replicas", group_by_hosts(change, lambda outline: outline.replicas)),
         ("Note", [("", describe_notes(change))]),
         ("Caveat" if change.reverts else "Does not fix", group_by_hosts(change, lambda outline: outline.not_fixed)),
         ("Not persistent", group_by_hosts(change, lambda outline: outline.keep)),
+        ("Not verified", group_by_hosts(change, lambda outline: outline.unverified)),
     ]
 
 

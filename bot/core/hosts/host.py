@@ -17,6 +17,8 @@ def _freeze_mapping(value: Mapping[str, Any]) -> Mapping[str, Any]:
     return MappingProxyType(intern_value(dict(value)))
 
 
+ROLE_LABEL = "role"
+
 _V = TypeVar("_V")
 _ReadOnly = Annotated[Mapping[str, _V], AfterValidator(_freeze_mapping), PlainSerializer(dict)]
 

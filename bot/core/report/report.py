@@ -189,6 +189,8 @@ class Proposal(FrozenModel):
     """`commands` as an operator would type them: "kill -TERM 812" for the script that terminates a process."""
     notes: str = Field(default="", exclude_if=lambda notes: not notes)
     """The notes to the approver on all its steps. `say` is that on the first."""
+    rollout: str = Field(default="", exclude_if=lambda rollout: not rollout)
+    """The change whose card covers this fix on all replicas in Slack. Approving `change` affects only this host."""
 
 
 class ProbeCoverage(FrozenModel):

@@ -325,7 +325,7 @@ def _build_cause(
     occurrences = sorted(occurrences, key=lambda occurrence: SEVERITY_RANK[occurrence.severity])
     host, worst_finding, severity = occurrences[0]
     proposals = {
-        (proposal.change, proposal.refused): proposal
+        (proposal.rollout or proposal.change, proposal.refused): proposal
         for host_report, finding, _ in occurrences
         for proposal in (*order.proposals_for(host_report, finding), *order.proposals_fixing_both(host_report, finding))
     }
@@ -387,7 +387,8 @@ def add_host_to_steps(steps: Sequence[ManualStep], host: str) -> tuple[ManualSte
 def _build_fix(proposal: Proposal) -> OfferedFix:
     title = proposal.title or proposal.summary or proposal.action
     steps = (title, *proposal.following) if proposal.following else ()
-    return OfferedFix(change=proposal.change, title=title, steps=steps, approval=proposal.quorum or proposal.approval)
+    change_id = proposal.rollout or proposal.change
+    return OfferedFix(change=change_id, title=title, steps=steps, approval=proposal.quorum or proposal.approval)
 
 
 def _group_unknown(hosts: Sequence[HostReport]) -> tuple[Unknown, ...]:

@@ -91,6 +91,7 @@ class HostOutcome:
     host: str
     changed: bool = False
     phase: Phase | None = None
+    is_skipped: bool = False
 
     @property
     def label(self) -> str:
@@ -171,7 +172,10 @@ def change_status(record: ChangeRecord, related: Records, now: datetime, halt_re
         hosts = _list_hosts(record, related, now)
     else:
         hosts = ()
-    if phase in _SUCCESSFUL_PHASES and any(host.phase not in _COMPLETED_PHASES for host in hosts):
+    needed_hosts = [host for host in hosts if not host.is_skipped]
+    if record.is_skipped and needed_hosts:
+        phase = Phase.APPLIED
+    if phase in _SUCCESSFUL_PHASES and any(host.phase not in _COMPLETED_PHASES for host in needed_hosts):
         has_active_host = any(host.phase in ACTIVE_PHASES for host in hosts)
         has_more_hosts = (
             any(host.phase is None for host in hosts) and not record.stopped and not is_past_expiry(record, now)
@@ -210,8 +214,10 @@ def label_with_persistence(status: ChangeStatus, persistence: Mapping[str, Persi
 def describe_wait(record: ChangeRecord, related: Records) -> str:
     """What a change, one of its steps or one of its other hosts is waiting for, or ""."""
     for part in (record, *(related[change_id] for change_id in list_related(record) if change_id in related)):
-        if part.progress and part.state is ChangeState.DONE:
-            return f"on {part.change.host}, {part.progress}" if record.change.others else part.progress
+        is_delayed = part.change.follows == record.change.id and part.state is ChangeState.APPROVED and part.fence
+        progress = part.progress if part.state is ChangeState.DONE else ""
+        if wait := part.reason if is_delayed else progress:
+            return f"on {part.change.host}, {wait}" if record.change.others else wait
     return ""
 
 
@@ -268,7 +274,8 @@ def _list_hosts(first_record: ChangeRecord, related: Records, now: datetime) -> 
         elif record is None:
             outcomes.append(HostOutcome(host))
         else:
-            outcomes.append(HostOutcome(host, changed=record.state is ChangeState.DONE, phase=find_phase(record, now)))
+            is_changed = record.state is ChangeState.DONE
+            outcomes.append(HostOutcome(host, is_changed, find_phase(record, now), record.is_skipped))
     return tuple(outcomes)
 
 
@@ -279,6 +286,8 @@ def is_finished(record: ChangeRecord) -> bool:
 
 def has_succeeded(record: ChangeRecord) -> bool:
     """Whether a rollout may continue after this finished change. A rollback has no effect to measure."""
+    if record.is_skipped:
+        return True
     if record.state is not ChangeState.DONE or record.effect is Effect.DOWN or record.is_lost:
         return False
     return not is_unfinished(record) if record.change.reverts else record.effect in GOOD_EFFECTS

@@ -116,6 +116,8 @@ def follow_fix(change: str, records: Mapping[str, ChangeRecord], now: datetime) 
 
 
 def first_changes(records: Sequence[ChangeRecord]) -> Sequence[ChangeRecord]:
+    # The rollout of a combined proposal says how far its fix is.
+    records = [record for record in records if not record.is_combined]
     successor_ids = {change_id for record in records for change_id in (record.follow_up, record.replaced_by)}
     successor_ids |= {step.change for record in records for step in record.change.later}
     return [record for record in records if record.change.id not in successor_ids and record.change.reverts is None]

@@ -133,7 +133,7 @@ async def _list_changes(context: AssistantContext, args: questions.AskChanges) -
     states = [ChangeState.PENDING] if args.waiting else []
     only_host = next(iter(selected_hosts)) if len(selected_hosts) == 1 else None
     records = await store.list(states=states, host=only_host)
-    records = [record for record in records if record.change.host in selected_hosts]
+    records = [record for record in records if record.change.host in selected_hosts and not record.is_combined_rollout]
     return answers.answer_changes(records, await read_related(store, records), context.operations.clock.now())
 
 

@@ -1,8 +1,8 @@
 """Applies one approved change to its host, at most once.
 
     claim -> check the host's identity -> diagnose again -> plan again -> note what has to come back
-    -> recheck the approval and store the intent -> send once -> read the answer -> confirm over a new connection
-    -> settle
+    -> reserve the service -> recheck the approval and store the intent -> send once -> read the answer
+    -> confirm over a new connection -> settle
 
 Nothing is sent before the intent is stored, and nothing is ever sent again. If an answer is lost, the outcome is
 UNKNOWN and is settled later by reading the host (`bot.engine.change.reconcile`). Every other result is a stored state.
@@ -27,6 +27,7 @@ from bot.core.timestamps import parse_timestamp
 from bot.engine.change.baseline import store_baselines
 from bot.engine.change.client_traffic import store_old_sockets
 from bot.engine.change.context import ChangeContext
+from bot.engine.change.disruption import find_replica_wait, reserve_service
 from bot.engine.change.need import check_need
 from bot.engine.change.readiness import explain_known_outage
 from bot.engine.change.replan import find_new_objection
@@ -66,6 +67,11 @@ async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord |
     if wait_seconds := approval.seconds_until_ready(record, context.clock.now()):
         return Postponed(record, approval.explain_stability_wait(record, wait_seconds), retry_after=wait_seconds)
     host = context.host(record.change.host)
+    if wait := await find_replica_wait(context, host, record):
+        decision = await context.store.transact(
+            change_id, lambda current: approval.delay_change(current, wait.reason, context.clock.now())
+        )
+        return Postponed(decision.record, wait.reason, retry_after=wait.retry_after)
     accounts = await context.read_voter_accounts(record)
     conditions = await context.read_conditions(host)
     claim_decision = await context.store.transact(
@@ -98,6 +104,10 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
         if need.cause is not Cause.PRESENT:
             return await _withhold_fix(context, record, need)
         obstacle = await _check_safety(context, host, change) or await _prepare_verification(context, host, change)
+    if obstacle is None and (wait := await reserve_service(context, host, record)):
+        if not wait.stops_rollout:
+            return replace(await _release_change(context, record, wait.reason), retry_after=wait.retry_after)
+        obstacle = ChangeOutcome(ChangeState.STALE, f"nothing was sent: {wait.reason}")
     if isinstance(obstacle, str):
         return await _release_change(context, record, obstacle)
     intent_result = await _write_intent(context, record, host)
@@ -126,7 +136,7 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
         outcome = outcome_of_answer(answer, change)
     if outcome.state is ChangeState.FAILED:
         with suppress(StoreUnavailable):  # `store_outcome` keeps the outcome until the store is back
-            if outage := await explain_known_outage(context, host, change.plan.workloads):
+            if outage := await explain_known_outage(context, host, [change]):
                 outcome = replace(outcome, reason=f"the service is down: {outage}; {outcome.reason}")
     return await store_outcome(context, intent_result, outcome)
 

@@ -1,8 +1,10 @@
 """Finds out what an applied change has achieved. The first verification and the recheck apply the same rules.
 
-1. The services that it restarted or reloaded must be ready. Otherwise they are down.
+1. The services that it restarted or reloaded must be ready, and pass the checks that they passed before. Otherwise they
+   are down.
 2. Its finding must be gone, or its path must work.
-3. A client must have been served. Otherwise the change is only "applied".
+3. A client must have been served, or a check must have recovered. Otherwise the change is only "applied".
+4. In the recheck, the services must not have restarted since.
 """
 
 import asyncio
@@ -14,11 +16,12 @@ from typing import Any
 from bot.core.change.approval import ChangeRecord, Effect, record_progress
 from bot.core.change.change import Change
 from bot.core.change.sequence import list_steps, list_workloads
-from bot.core.change.wording import NOTHING_TO_MEASURE, describe_until_restart, join_sentences
+from bot.core.change.wording import NOTHING_TO_MEASURE, describe_until_restart, join_measures, join_sentences
 from bot.core.diagnosis.remaining_impact import causes_of
 from bot.core.errors import NetdiagError, RequestError
 from bot.core.path.answer import PathStatus, describe_path_after_change
 from bot.core.path.question import PathQuestion
+from bot.core.status.change import GOOD_EFFECTS
 from bot.core.timestamps import format_timestamp, parse_timestamp
 from bot.core.visit.probe import Probe
 from bot.engine.change.context import ChangeContext
@@ -32,6 +35,7 @@ from bot.engine.change.path_fixes import (
     verify_by_path,
 )
 from bot.engine.change.readiness import NotReady, ReadinessWatch
+from bot.engine.change.restarts import find_restarts, is_crash_loop, store_starts
 from bot.engine.change.symptom import NO_CLIENT, SymptomReader, SymptomState
 from bot.engine.ports import value_kinds
 
@@ -46,6 +50,7 @@ MIN_WAIT_SECONDS = 10.0
 EVIDENCE_RETENTION = timedelta(days=30)
 """The minimum retention of the data needed for verification (`bot.engine.ports.value_kinds`)."""
 
+_UNCHECKED = ("Responses", "not checked")
 _UNCONFIRMED = "Recovery is unconfirmed"
 _EFFECT_BY_PATH_STATUS = {PathStatus.OK: Effect.RESOLVED, PathStatus.UNKNOWN: Effect.UNKNOWN}
 
@@ -81,19 +86,56 @@ class Assessment:
         if not workloads and (change.reverts or not change.playbook):
             return SymptomState(Effect.NOT_MEASURED, NOTHING_TO_MEASURE)
         try:
-            watch = await ReadinessWatch.of(self.context, self.context.host(change.host), workloads)
-            problem = await self._wait(watch)
-            if problem and not problem.is_unread:
-                return self._describe_problem(problem)
-            if change.reverts or not change.playbook:
-                return self._describe_problem(problem) if problem else await self._assess_request(watch)
-            run_data = await read_run_data(self.context, self.record)
-            if question := read_question(change, run_data):
-                return await self._assess_path(question)
-            reader = await self._create_reader(run_data.get("params", {}))
-            return await self._assess_finding(reader, watch, unread=problem)
+            watch = await ReadinessWatch.of(self.context, self.context.host(change.host), self.steps)
+            state = await self._assess(watch)
+            if state.effect in GOOD_EFFECTS:
+                state = await self._add_checks(state, watch)
         except NetdiagError as error:
             return SymptomState(Effect.UNKNOWN, f"not checked: {error}")
+        if self.is_recheck:
+            return await self._add_restarts(state, watch)
+        await store_starts(watch, self.steps)
+        return state
+
+    async def _assess(self, watch: ReadinessWatch) -> SymptomState:
+        change = self.record.change
+        problem = await self._wait(watch)
+        if problem and not problem.is_unread:
+            return self._describe_problem(problem)
+        if change.reverts or not change.playbook:
+            return self._describe_problem(problem) if problem else await self._assess_request(watch)
+        run_data = await read_run_data(self.context, self.record)
+        if question := read_question(change, run_data):
+            return await self._assess_path(question)
+        reader = await self._create_reader(run_data.get("params", {}))
+        return await self._assess_finding(reader, watch, unread=problem)
+
+    async def _add_checks(self, state: SymptomState, watch: ReadinessWatch) -> SymptomState:
+        """The checks run last, so that their connections are not taken for clients."""
+        if not watch.listeners and not watch.checks.results:
+            return state
+        await watch.refresh_checks()
+        if watch.find_regression() and (problem := await self._wait(watch)):
+            return self._describe_problem(problem)
+        measures = watch.checks.list_measures() or (_UNCHECKED,)
+        if state.effect is Effect.RESOLVED and watch.checks.list_still_failing():
+            note = join_sentences(f"{_UNCONFIRMED}, because a check is still failing", join_measures(measures))
+            return replace(state, effect=Effect.NOT_MEASURED, note=note, measures=())
+        note = join_sentences(state.note, join_measures(measures))
+        if state.effect is Effect.NOT_MEASURED:
+            return replace(state, note=note)
+        return replace(state, note=note, measures=(*(state.measures or [("Now", state.note)]), *measures))
+
+    async def _add_restarts(self, state: SymptomState, watch: ReadinessWatch) -> SymptomState:
+        restarts = await find_restarts(watch, self.steps)
+        if restarts is None:
+            return state
+        if state.effect in GOOD_EFFECTS and await is_crash_loop(watch, restarts):
+            return replace(state, effect=Effect.DOWN, note=f"{restarts}, and keeps crashing")
+        # After "the service is down", a restart is how it recovers.
+        if state.effect in GOOD_EFFECTS and self.record.effect is not Effect.DOWN:
+            return replace(state, effect=Effect.UNKNOWN, note=f"{restarts}, but is up now", is_final=True)
+        return replace(state, note=join_sentences(state.note, str(restarts)))
 
     async def _wait(self, watch: ReadinessWatch) -> NotReady | None:
         """The deadline counts from the change, so it also holds if another process takes over."""
@@ -116,14 +158,14 @@ class Assessment:
     def _describe_problem(self, problem: NotReady) -> SymptomState:
         if problem.is_unread:
             return SymptomState(Effect.UNKNOWN, str(problem))
-        if problem.workload.kind == "process":  # the card said that it would stay down
+        if problem.workload.kind == "process" and not problem.is_listening:  # the card said that it would stay down
             return SymptomState(Effect.NOT_MEASURED, f"{problem}, because nothing has started it again")
         return SymptomState(Effect.DOWN, str(problem))
 
     async def _find_relapse(self, watch: ReadinessWatch) -> SymptomState | None:
         """Read the workloads again, which also finds their clients. One that has gone down may still return in time."""
         for _ in range(MAX_READINGS_WITHOUT_CLIENTS):
-            if await watch.find_outage():
+            if await watch.find_outage(with_short_connections=True):
                 problem = await self._wait(watch)
                 return self._describe_problem(problem) if problem else None
             if not watch.listeners or watch.list_serving():
@@ -137,7 +179,9 @@ class Assessment:
                 return relapse
         if not watch.listeners:
             return SymptomState(Effect.NOT_MEASURED, watch.describe() or NOTHING_TO_MEASURE)
-        clients = "and is serving clients" if watch.list_serving() else f"but {NO_CLIENT}"
+        if watch.checks.shows_cure():
+            return SymptomState(Effect.RESOLVED, watch.describe())
+        clients = "and clients are connecting" if watch.list_serving() else f"but {NO_CLIENT}"
         return SymptomState(Effect.NOT_MEASURED, f"{watch.describe()}, {clients}")
 
     async def _assess_path(self, question: PathQuestion) -> SymptomState:
@@ -191,6 +235,8 @@ class Assessment:
             await asyncio.sleep(self.context.poll_interval)
 
     async def _require_clients(self, state: SymptomState, reader: SymptomReader, watch: ReadinessWatch) -> SymptomState:
+        if watch.checks.shows_cure():
+            return state
         doubt = state.doubt
         is_about_server = bool(watch.listeners) and "process" in reader.scope
         # Without `traffic`, nothing else can show a client. A service that was started may not be listening yet.

@@ -1,4 +1,4 @@
-"""Stores, just before a restart or reload, the listeners that have to come back afterwards."""
+"""Stores, just before a restart or reload, the listeners and checks that have to work again afterwards."""
 
 from datetime import timedelta
 
@@ -9,7 +9,9 @@ from bot.core.hosts.host import Host, HostFailure
 from bot.core.timestamps import format_timestamp, parse_timestamp
 from bot.core.visit.probe import Unknown
 from bot.engine.change.context import ChangeContext
+from bot.engine.change.covered import find_canary
 from bot.engine.change.path_fixes import is_fix_for_connections
+from bot.engine.change.service_checks import store_checks
 from bot.engine.change.workloads import read_workloads
 from bot.engine.ports import value_kinds
 
@@ -28,6 +30,8 @@ async def store_baselines(context: ChangeContext, host: Host, change: Change) ->
     for workload, state in states.items():
         baseline = await _choose_baseline(context, change, workload, state)
         await context.store.put_value(value_kinds.BASELINE, _key(host.name, workload), baseline.model_dump(mode="json"))
+    known_states = {workload: state for workload, state in states.items() if isinstance(state, WorkloadState)}
+    await store_checks(context, host, change, known_states)
     return None
 
 
@@ -53,7 +57,7 @@ async def _choose_baseline(
 
 async def _does_replica_listen(context: ChangeContext, change: Change, workload: Workload) -> bool:
     """A replica that is down or still starting has no listeners, so the others of its rollout show what to expect."""
-    canary = await context.store.get(change.follows) if change.follows else None
+    canary = await find_canary(context, change)
     names = list_hosts(canary.change if canary else change)
     replicas = [
         context.inventory.hosts[name] for name in names if name != change.host and name in context.inventory.hosts

@@ -16,6 +16,14 @@ from bot.engine.ports import value_kinds
 from bot.engine.ports.store import StoreUnavailable
 
 
+async def find_canary(context: ChangeContext, change: Change) -> ChangeRecord | None:
+    """The first change of the rollout that this host or step follows."""
+    first = await context.store.get(change.follows) if change.follows else None
+    if first is None or first.change.others:
+        return first
+    return await find_canary(context, first.change)
+
+
 async def start_covered_change(
     context: ChangeContext, first: ChangeRecord, change: Change, finding: Finding | None = None
 ) -> str | None:

@@ -69,7 +69,8 @@ async def propose_offers(  # noqa: PLR0917
 
 def list_planning_probes(changes: ChangeService) -> frozenset[str]:
     """The probes whose facts must be kept from a visit, so that a change can be proposed later."""
-    return frozenset(probe for action in changes.actions.values() for probe in (*action.reads, *action.may_read))
+    names = {probe for action in changes.actions.values() for probe in (*action.reads, *action.may_read)}
+    return frozenset({"http", *names})
 
 
 def _fix_key(offer: Offer) -> str:

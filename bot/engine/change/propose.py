@@ -27,6 +27,7 @@ from bot.core.change.sequence import (
     list_commands,
     list_steps,
     list_undo_commands,
+    list_workloads,
     overall_risk,
 )
 from bot.core.errors import ConfigError, suggest_name
@@ -116,7 +117,13 @@ async def _draft_from_plan(context: ChangeContext, request: ProposalRequest, pla
         preflight_error = None if request.hold_reason else await find_preflight_error(context, request.host, draft)
     except (ConfigError, StoreUnavailable, ValueError) as error:
         return refused_proposal(request, str(error), plan)
-    return refused_proposal(request, preflight_error, plan) if preflight_error else draft
+    if preflight_error:
+        return refused_proposal(request, preflight_error, plan)
+    if request.hold_reason or not list_workloads(list_steps(draft)):
+        return draft
+    from bot.engine.change.service_review import review_service  # noqa: PLC0415 - it loads probes
+
+    return draft.model_copy(update={"service": await review_service(context, request.host, draft, request.snapshot)})
 
 
 def _explain_read_only(context: ChangeContext, host: Host) -> str | None:

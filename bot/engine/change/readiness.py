@@ -1,10 +1,10 @@
-"""Waits until the services that a change has restarted or reloaded are ready (`bot.core.change.readiness`)."""
+"""Waits until the services that a change has interrupted are ready (`bot.core.change.readiness`) and answering."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from bot.core.change.change import Workload
+from bot.core.change.change import Change, CheckResult, Workload
 from bot.core.change.readiness import (
     NOT_RUNNING,
     Baseline,
@@ -15,20 +15,24 @@ from bot.core.change.readiness import (
     list_serving_listeners,
     name_listeners,
 )
+from bot.core.change.sequence import list_workloads
+from bot.core.change.service_checks import HEALTH_PENDING, CheckComparison
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.baseline import read_baseline
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.workloads import read_workloads
+from bot.engine.change.service_checks import read_checks_before, run_service_checks
+from bot.engine.change.workloads import read_unit_details, read_workloads
 from bot.probes import flow_attempts
-from bot.probes.unit_details import UnitDetailsFacts, build_units_probe
 
 LISTEN_SECONDS = 1.5
 """How long a service has to keep its listeners. Its queues also need this time to fill again."""
 STAY_UP_SECONDS = 10.0
 """How long a service without listeners has to keep running."""
+MAX_CHECK_AGE_SECONDS = 6.0
+"""How long a check that showed readiness also counts for the result. That covers one sampling window."""
 MAX_POLL_SECONDS = 5.0
 MAX_TESTED_LISTENERS = 4
 _LOOPBACK_BY_WILDCARD = {"*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}  # noqa: S104 - nothing is bound
@@ -41,6 +45,15 @@ class NotReady:
     workload: Workload
     reason: str
     is_unread: bool = False
+    is_listening: bool = False
+
+    @classmethod
+    def of_check(cls, result: CheckResult) -> "NotReady":
+        if result.unread:
+            return cls(result.workload, f"the {result.label} could not be run: {result.unread}", is_unread=True)
+        if result.problem == HEALTH_PENDING:
+            return cls(result.workload, f"the {result.label} has {HEALTH_PENDING}", is_unread=True)
+        return cls(result.workload, f"is failing the {result.label}: {result.problem}", is_listening=True)
 
     def __str__(self) -> str:
         if self.is_unread:
@@ -55,17 +68,21 @@ class ReadinessWatch:
     context: ChangeContext
     host: Host
     baselines: Mapping[Workload, Baseline]
+    checks: CheckComparison
+    latest: dict[Workload, WorkloadState] = field(default_factory=dict)
     _readings: dict[Workload, list[WorkloadState]] = field(default_factory=dict)
     """The readings since all workloads have been up."""
     _up_since: float | None = None
+    _checked_at: float = 0.0
     _tested: set[Listener] = field(default_factory=set)
 
     @classmethod
-    async def of(cls, context: ChangeContext, host: Host, workloads: Sequence[Workload]) -> "ReadinessWatch":
+    async def of(cls, context: ChangeContext, host: Host, steps: Sequence[Change]) -> "ReadinessWatch":
+        workloads = list_workloads(steps)
         baselines = {workload: await read_baseline(context, host.name, workload) for workload in workloads}
         # A terminated process is not meant to return, so it matters only if clients could reach it.
         relevant = {key: value for key, value in baselines.items() if key.kind != "process" or value.listeners}
-        return cls(context, host, relevant)
+        return cls(context, host, relevant, CheckComparison(await read_checks_before(context, steps)))
 
     @property
     def listeners(self) -> list[Listener]:
@@ -85,28 +102,55 @@ class ReadinessWatch:
             if problem is None and self._up_since is None:
                 self._up_since = clock()
                 await self._send_test_connections()
+                await self.run_checks()
                 await asyncio.sleep(self._up_since + (LISTEN_SECONDS if self.listeners else STAY_UP_SECONDS) - clock())
                 continue
-            problem = problem or self._find_blocked()
+            problem = problem or self._find_blocked() or self.find_regression()
+            is_overdue = clock() - started >= seconds
+            if problem is None and not is_overdue and (warm_up := self.checks.find_warm_up()):
+                problem = NotReady.of_check(warm_up)
             if problem is None:
                 # From here on, a new connection is a client's, and not one of the tests.
                 self._readings = {workload: readings[-1:] for workload, readings in self._readings.items()}
                 return None
-            if clock() - started >= seconds or await self._has_given_up(problem):
+            if is_overdue or await self._has_given_up(problem):
                 return problem
             await on_wait(problem)
             await asyncio.sleep(max(self.context.poll_interval / 2, min((clock() - started) / 10, MAX_POLL_SECONDS)))
+            if self._up_since is not None:
+                await self.run_checks()
 
-    async def find_outage(self) -> NotReady | None:
+    async def refresh_checks(self) -> None:
+        if self.checks.results and asyncio.get_running_loop().time() - self._checked_at >= MAX_CHECK_AGE_SECONDS:
+            await self.run_checks()
+
+    async def run_checks(self) -> None:
+        results = await run_service_checks(self.context, self.host, self.latest, self.checks.before.results)
+        self.checks = CheckComparison(self.checks.before, results)
+        self._checked_at = asyncio.get_running_loop().time()
+
+    def find_regression(self) -> NotReady | None:
+        """From the last run of the checks."""
+        result = self.checks.find_regression()
+        return NotReady.of_check(result) if result else None
+
+    async def find_outage(self, *, with_short_connections: bool = False) -> NotReady | None:
         """Read the host once. Returns the first workload that is not running, not listening, or has started again."""
         if not self.baselines:
             return None
         has_unix = any(item.protocol == "unix" for baseline in self.baselines.values() for item in baseline.listeners)
-        states = await read_workloads(self.context, self.host, list(self.baselines), with_unix_clients=has_unix)
+        states = await read_workloads(
+            self.context,
+            self.host,
+            list(self.baselines),
+            with_unix_clients=has_unix,
+            with_short_connections=with_short_connections,
+        )
         for workload, baseline in self.baselines.items():
             state = Unknown(states.reason) if isinstance(states, HostFailure) else states[workload]
             if isinstance(state, Unknown):
                 return NotReady(workload, state.reason, is_unread=True)
+            self.latest[workload] = state
             readings = self._readings.setdefault(workload, [])
             readings.append(state)
             has_restarted = readings[0].instance != state.instance
@@ -171,15 +215,16 @@ class ReadinessWatch:
         workload = problem.workload
         if workload.kind != "unit" or problem.reason != NOT_RUNNING:
             return False
-        probe = build_units_probe([workload.name])
-        visit = await self.context.observer.run_probe(self.host, probe)
-        facts = visit.facts(probe.name) if isinstance(visit, Snapshot) else None
-        details = facts.units.get(workload.name) if isinstance(facts, UnitDetailsFacts) else None
+        details = await read_unit_details(self.context, self.host, workload.name)
         return details is not None and details.state == "failed"
 
 
-async def explain_known_outage(context: ChangeContext, host: Host, workloads: Sequence[Workload]) -> str | None:
+async def explain_known_outage(context: ChangeContext, host: Host, steps: Sequence[Change]) -> str | None:
     """From one reading: "shop.service is not running". None if the services are up, or were not read."""
-    services = [workload for workload in workloads if workload.kind != "process"]
-    outage = await (await ReadinessWatch.of(context, host, services)).find_outage()
+    watch = await ReadinessWatch.of(context, host, steps)
+    watch.baselines = {workload: item for workload, item in watch.baselines.items() if workload.kind != "process"}
+    outage = await watch.find_outage()
+    if outage is None:
+        await watch.run_checks()
+        outage = watch.find_regression()
     return str(outage) if outage and not outage.is_unread else None

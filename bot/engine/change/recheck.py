@@ -67,7 +67,7 @@ async def _recheck_fix(context: ChangeContext, first: ChangeRecord) -> None:
     is_in_effect = await _compare_state(watch, host, {change.id for change in changes}, state.snapshot)
     if effect in (Effect.RESOLVED, Effect.NOT_MEASURED) and not is_in_effect:
         effect, note = Effect.UNKNOWN, "the change was not found to be in effect"
-    if effect is Effect.UNKNOWN and _age(context, first) < RECHECK_DELAY + RETRY_PERIOD:
+    if effect is Effect.UNKNOWN and not state.is_final and _age(context, first) < RECHECK_DELAY + RETRY_PERIOD:
         return
     # The first step is stored last, so that the recheck is repeated if this process dies in between.
     for step in reversed(steps):

@@ -14,14 +14,14 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Effect, required
 from bot.core.change.change import Change, OtherHost, Plan
 from bot.core.change.change_request import NotProposed
 from bot.core.change.policy import ApprovalRequirement, PolicyDenial
-from bot.core.change.sequence import is_disruptive
+from bot.core.change.sequence import is_disruptive, list_steps, list_workloads
 from bot.core.change.wording import list_hosts, outline_change
 from bot.core.report.report import Finding, Proposal
 from bot.core.status.change import GOOD_EFFECTS, SETTLED_STATES, find_phase, has_succeeded, is_finished, is_past_expiry
 from bot.core.text import format_first_reasons
 from bot.core.timestamps import format_timestamp
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.covered import continue_each, start_covered_change
+from bot.engine.change.covered import continue_each, find_canary, start_covered_change
 from bot.engine.change.propose import (
     NO_FINDING,
     ProposalRequest,
@@ -71,11 +71,17 @@ async def _draft_rollout(
     results = [(request, await draft_change(context, request)) for request in requests]
     refusals = {request.host.name: draft for request, draft in results if isinstance(draft, Proposal)}
     _check_refusals(refusals, [request.host.name for request in requests])
-    requests = [request for request in requests if request.host.name not in refusals]
-    drafts = [draft for _, draft in results if isinstance(draft, Change)]
+    drafts = order_hosts([draft for _, draft in results if isinstance(draft, Change)])
+    request_by_host = {request.host.name: request for request in requests}
+    requests = [request_by_host[draft.host] for draft in drafts]
     findings = [None if request.finding is NO_FINDING else request.finding for request in requests]
     canary = await link_drafts(context, drafts, findings)
     return canary.model_copy(update={"target": target, "skipped": tuple(refusals)}), requests[0]
+
+
+def order_hosts(drafts: Sequence[Change]) -> list[Change]:
+    """Replicas that are down come first: restarting them costs nothing, and restores capacity for the others."""
+    return sorted(drafts, key=lambda draft: not (draft.service and draft.service.is_down))
 
 
 async def link_drafts(context: ChangeContext, drafts: Sequence[Change], findings: Sequence[Finding | None]) -> Change:
@@ -106,6 +112,7 @@ async def link_drafts(context: ChangeContext, drafts: Sequence[Change], findings
             steps=change.plan.shown_steps,
             outline=outline_change(change),
             reverts=change.reverts or "",
+            combines=change.combines,
         )
         for change in other_changes
     )
@@ -194,14 +201,14 @@ async def read_rollout(context: ChangeContext, first: ChangeRecord) -> Rollout:
 
 async def find_earlier_outage(context: ChangeContext, change: Change) -> str | None:
     """Names a host of the same rollout whose service was ready, but has gone down since."""
-    canary = await context.store.get(change.follows) if change.follows and change.plan.workloads else None
-    if canary is None or not canary.change.others:
+    canary = await find_canary(context, change) if list_workloads(list_steps(change)) else None
+    if canary is None:
         return None
     for record in (await read_rollout(context, canary)).started:
         host = context.inventory.hosts.get(record.change.host)
-        if host is None or record.state is not ChangeState.DONE:
+        if host is None or host.name == change.host or record.state is not ChangeState.DONE:
             continue
-        if outage := await explain_known_outage(context, host, record.change.plan.workloads):
+        if outage := await explain_known_outage(context, host, list_steps(record.change)):
             return f"on {host.name}, {outage}"
     return None
 
@@ -253,7 +260,8 @@ async def _record_early_end(
         failed_records = [
             record for record in failed_records if record.effect not in passing_effects and not record.reverted_by
         ]
-    if canary.stopped or not (failed_records or is_incomplete):
+    is_withdrawn = bool(canary.change.combines) and not canary.is_approved
+    if canary.stopped or is_withdrawn or not (failed_records or is_incomplete):
         return
     stored = await _read_stored(context, canary)
     reason = stored.ended or f"the approval expired at {canary.change.expires}"

@@ -31,7 +31,17 @@ MAX_RECENT_CHANGES = 500
 async def list_changes_of(
     store: StorePort, inventory: Inventory, target: str, *, states: Sequence[str] = (), limit: int = 200
 ) -> Sequence[ChangeRecord]:
-    """The newest changes of a target, or of all hosts if it is empty. Raises RequestError for an unknown target."""
+    """The newest changes of a target, or of all hosts if it is empty. Raises RequestError for an unknown target.
+
+    A combined rollout is left out until it is decided, so that no program takes it for the proposal of its first host.
+    """
+    records = await _list_records(store, inventory, target, states, limit)
+    return [record for record in records if not record.is_combined_rollout]
+
+
+async def _list_records(
+    store: StorePort, inventory: Inventory, target: str, states: Sequence[str], limit: int
+) -> Sequence[ChangeRecord]:
     if not target or await store.list(host=target, limit=1):
         return await store.list(states=states, host=target or None, limit=limit)
     records = await store.list(limit=MAX_SEARCHED_CHANGES)

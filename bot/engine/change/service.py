@@ -6,6 +6,7 @@ A diagnosis only proposes, so the code that applies, reverts and settles is load
 # ruff: noqa: PLC0415
 
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from bot.core.change import approval
@@ -16,7 +17,7 @@ from bot.core.change.guide import Target
 from bot.core.errors import NetdiagError, RequestError
 from bot.core.hosts.host import Host
 from bot.core.people import AccountStatus, Actor
-from bot.core.report.report import Finding, Offer, Proposal
+from bot.core.report.report import Finding, HostReport, Offer, Proposal
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.propose import ProposalRequest, propose_change
@@ -66,14 +67,34 @@ class ChangeService(ChangeContext):
             change.id, lambda current: approval.approve_change(current, account, conditions, reason)
         )
         self.wake.set()
+        await self._update_combined(decision.record)
         return decision
 
     async def deny(self, change_id: str, account: AccountStatus, reason: str) -> Decision:
         """Deny a change, or withdraw it. Raises RequestError for an unknown change, ConfigError, StoreUnavailable."""
         change, conditions = await self._find_change(change_id, require_host=False)
-        return await self.store.transact(
+        decision = await self.store.transact(
             change.id, lambda current: approval.deny_change(current, account, reason, conditions)
         )
+        await self._update_combined(decision.record)
+        return decision
+
+    async def combine_proposals(self, reports: Sequence[HostReport], actor: Actor, run: str) -> Sequence[HostReport]:
+        """Give one fault on several replicas one card. Without the store, each keeps its own."""
+        if not any(report.proposals for report in reports):
+            return reports
+        from bot.engine.change.combine import combine_proposals
+
+        with suppress(StoreUnavailable):  # the run reports the outage itself
+            return await combine_proposals(self, reports, actor, run)
+        return reports
+
+    async def _update_combined(self, record: ChangeRecord) -> None:
+        if record.combined_into or record.change.combines:
+            from bot.engine.change.combine import update_combined
+
+            with suppress(StoreUnavailable):  # the decision is stored, and the worker repeats this
+                await update_combined(self)
 
     async def settle(self, change_id: str, account: AccountStatus, outcome: ChangeState, reason: str) -> Decision:
         """Manually settle an outcome that the host cannot report.

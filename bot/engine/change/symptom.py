@@ -48,6 +48,8 @@ class SymptomState:
     snapshot: Snapshot | None = None
     follow_up: str | None = None
     """The change that was proposed as the next step."""
+    is_final: bool = False
+    """Whether another attempt could not turn an UNKNOWN effect into a result."""
 
 
 @dataclass(frozen=True, slots=True)

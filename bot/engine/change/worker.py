@@ -20,6 +20,7 @@ from bot.core.errors import NetdiagError, RequestError
 from bot.core.status.change import is_finished
 from bot.core.timestamps import format_timestamp, parse_timestamp
 from bot.engine.change.apply import Postponed, apply_change, store_outcome
+from bot.engine.change.combine import update_combined
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.effect import verify_effect
 from bot.engine.change.recheck import recheck_fixes
@@ -38,7 +39,8 @@ HEARTBEAT_TIMEOUT_SECONDS = 20.0
 
 RECONCILE_INTERVAL = 10.0
 RECHECK_INTERVAL = 20.0
-LOOP_NAMES = frozenset({"heartbeat", "settle", "start", "steps", "rollouts", "rechecks"})
+COMBINE_INTERVAL = 5.0
+LOOP_NAMES = frozenset({"heartbeat", "settle", "start", "steps", "rollouts", "combine", "rechecks"})
 """The parts of the loop, as `ChangeContext.errors` names them."""
 MAX_CONCURRENT_CHANGES = 8
 EFFECT_CHECK_WINDOW = timedelta(days=1)
@@ -94,6 +96,7 @@ async def _run_loop(context: ChangeContext, retries: RetrySchedule) -> None:
         tasks.create_task(
             _run_periodically(context, RECONCILE_INTERVAL, "rollouts", lambda: continue_rollouts(context))
         )
+        tasks.create_task(_run_periodically(context, COMBINE_INTERVAL, "combine", lambda: update_combined(context)))
         tasks.create_task(_run_periodically(context, RECHECK_INTERVAL, "rechecks", lambda: recheck_fixes(context)))
         tasks_by_host: dict[str, asyncio.Task[None]] = {}
         try:
@@ -229,6 +232,7 @@ async def finish_rollout(context: ChangeContext, first: ChangeRecord) -> None:
             rollout = await continue_rollout(context, first)
         if rollout.is_over:
             await continue_rollout(context, first)  # records an early end, if the running bot has not done so yet
+            await update_combined(context)
             return
         unfinished_ids = [record.change.id for record in rollout.started if not is_finished(record)]
         results = await asyncio.gather(*(wait_until_finished(context, change_id) for change_id in unfinished_ids))

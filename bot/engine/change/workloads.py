@@ -5,12 +5,12 @@ It uses the listings of `show`, which are complete and which earlier gates have 
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
 from bot.core.change.change import Workload
-from bot.core.change.readiness import Listener, ListenerState, SocketProtocol, WorkloadState
+from bot.core.change.readiness import WILDCARDS, Listener, ListenerState, SocketProtocol, WorkloadState
 from bot.core.change.traffic import SSH_SERVERS
 from bot.core.ephemeral_ports import PORT_COUNT, RESERVED_PORTS_KEY, USUAL_PORTS, EphemeralPorts, PortKind
 from bot.core.hosts.endpoint import parse_address
@@ -25,11 +25,12 @@ from bot.probes._listings import connections, queues, sockets
 from bot.probes._listings.rows import RowListing
 from bot.probes.answered_clients import AnsweredClientsFacts, watch_namespace_of
 from bot.probes.container_details.facts import ContainerDetailsFacts
-from bot.probes.container_engine.facts import ContainerEngineFacts
+from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Health
 from bot.probes.left_open.facts import PORT_RESERVERS
 from bot.probes.netns import NetnsFacts
 from bot.probes.sysctl_net import find_ephemeral_ports, widen_probe
 from bot.probes.tcp_ext import TcpExtFacts
+from bot.probes.unit_details import UnitDetails, UnitDetailsFacts, build_units_probe
 from bot.probes.units import UnitsFacts, find_socket_unit
 
 WorkloadStates = Mapping[Workload, WorkloadState | Unknown]
@@ -43,8 +44,8 @@ _LLMNR_LISTENER = ("systemd-resolve", 5355)
 _RESOLVERS = frozenset({"dnsmasq", "pdns_recursor", "unbound"})
 _RESOLVER_PORTS = EphemeralPorts(range(1024, PORT_COUNT))
 """These resolvers choose the source ports of their queries themselves, whatever the namespace's range."""
-_WILDCARDS = ("*", "0.0.0.0", "::")  # noqa: S104 - nothing is bound
 _MAX_WATCHED_NAMESPACES = 2
+_VERDICTS: tuple[Health, ...] = ("unhealthy", "starting", "healthy")
 _ARRIVAL_COUNTERS = {"tcp": ("PassiveOpens",), "udp": ("UdpInDatagrams", "Udp6InDatagrams")}
 
 
@@ -67,7 +68,7 @@ async def read_workloads(
     workloads: Sequence[Workload],
     *,
     with_unix_clients: bool = False,
-    with_short_connections: bool = True,
+    with_short_connections: bool = False,
 ) -> WorkloadStates | HostFailure:
     """`with_short_connections` takes another second if a workload shares its namespace and shows no client."""
     listings: list[Probe[Any]] = [queues.PROBE, connections.PROBE, *([sockets.PROBE] if with_unix_clients else [])]
@@ -86,6 +87,13 @@ async def read_workloads(
     return states
 
 
+async def read_unit_details(context: ChangeContext, host: Host, unit: str) -> UnitDetails | None:
+    probe = build_units_probe([unit])
+    visit = await context.observer.run_probe(host, probe)
+    facts = visit.facts(probe.name) if isinstance(visit, Snapshot) else None
+    return facts.units.get(unit) if isinstance(facts, UnitDetailsFacts) else None
+
+
 async def _add_short_connections(context: ChangeContext, host: Host, state: WorkloadState) -> WorkloadState:
     """Watch the TCP listeners for which the namespace's counter proves nothing, because another server shares it."""
     tcp = {listener: seen for listener, seen in state.listeners.items() if listener.protocol == "tcp"}
@@ -100,7 +108,7 @@ async def _add_short_connections(context: ChangeContext, host: Host, state: Work
         for client in facts.clients if isinstance(facts, AnsweredClientsFacts) else ():
             address, port = split_endpoint(client.local)
             for listener, seen in tcp.items():
-                if (seen.pid, listener.port) == (pid, port) and seen.address in (address, *_WILDCARDS):
+                if (seen.pid, listener.port) == (pid, port) and seen.address in (address, *WILDCARDS):
                     listeners[listener] = replace(seen, served=_list_peers([{"peer": client.peer}]))
     return replace(state, listeners=listeners)
 
@@ -137,7 +145,25 @@ def describe_workload(workload: Workload, snapshot: Snapshot) -> WorkloadState |
             continue
         state = listeners.get(listener) or traffic.describe(socket)
         listeners[listener] = replace(state, waiting=state.waiting + socket.waiting)
-    return WorkloadState(instance, listeners, frozenset(sending))
+    own_containers = _find_containers({workload.name} if workload.kind == "container" else containers, snapshot)
+    return _add_manager_facts(WorkloadState(instance, listeners, frozenset(sending)), workload, units, own_containers)
+
+
+def _add_manager_facts(
+    state: WorkloadState, workload: Workload, units: UnitsFacts, containers: Sequence[Container]
+) -> WorkloadState:
+    """Add what systemd and the container engine know."""
+    if workload.kind == "unit" and workload.name in units.units:
+        state = replace(state, restarts=units.units[workload.name].restarts)
+    if workload.kind == "container":
+        state = replace(state, exists=bool(containers), restarts=containers[0].restarts if containers else None)
+    verdicts = {container.health for container in containers}
+    ports = (port for container in containers for port in container.ports if port.protocol == "tcp")
+    return replace(
+        state,
+        health=next((verdict for verdict in _VERDICTS if verdict in verdicts), ""),
+        published_ports=frozenset(port.port for port in ports),
+    )
 
 
 def split_endpoint(endpoint: object) -> tuple[str, int]:
@@ -183,7 +209,7 @@ def _classify_ports(found: Sequence[_Socket], snapshot: Snapshot, netns: NetnsFa
             return ports.classify(port)
         kind = (_RESOLVER_PORTS if socket.process in _RESOLVERS else ports).classify(port)
         # A socket that only sends gets a port of its own, on the wildcard address.
-        is_bound = split_endpoint(socket.local)[0] not in _WILDCARDS or uses[socket.namespace, port] > 1
+        is_bound = split_endpoint(socket.local)[0] not in WILDCARDS or uses[socket.namespace, port] > 1
         return "fixed" if kind == "ambiguous" and is_bound else kind
 
     return [
@@ -223,6 +249,12 @@ def _list_containers(unit: str, snapshot: Snapshot) -> set[str]:
         for supervisor in container.supervisors
         if (supervisor.unit, supervisor.uid) == (unit, None) and supervisor.role != "possible"
     }
+
+
+def _find_containers(labels: Collection[str], snapshot: Snapshot) -> list[Container]:
+    engines = snapshot.facts("container_engine")
+    containers = engines.containers if isinstance(engines, ContainerEngineFacts) else ()
+    return [container for container in containers if container.label in labels]
 
 
 def _belongs_to(socket: _Socket, workload: Workload, units: UnitsFacts) -> bool:
@@ -308,6 +340,7 @@ class _Traffic:
         accepted = [row for row in rows if row["state"] == "ESTAB" and row["process"]]
         return ListenerState(
             address=split_endpoint(socket.local)[0],
+            namespace=socket.namespace,
             pid=0 if socket.namespace == "host" else socket.pid,
             served=_list_peers(row for row in accepted if not row["recv_q"]),
             unread=_list_peers(row for row in accepted if row["recv_q"]),

@@ -37,7 +37,7 @@ _PROBLEM_BY_OUTCOME = {
 F = TypeVar("F", bound=Facts)
 
 
-class _NotRunError(Exception):
+class NotRunError(Exception):
     """The check says nothing about the server, because netdiag could not run it."""
 
 
@@ -60,14 +60,15 @@ class HttpChecker:
         skip_reasons = []
         for name, check in checks.items():
             try:
-                results.append(await self._run_check(sanitize_text(name, 60), check, snapshot))
-            except _NotRunError as error:
+                pid = find_container(check.container, snapshot) if check.container else 0
+                results.append(await self.run_check(sanitize_text(name, 60), check, pid))
+            except NotRunError as error:
                 skip_reasons.append(f"the check {sanitize_text(name, 60)} was not run: {error}")
         return (HttpFacts(checks=results, unseen=skip_reasons),)
 
-    async def _run_check(self, name: str, check: HttpCheck, snapshot: Snapshot) -> HttpResult:
+    async def run_check(self, name: str, check: HttpCheck, pid: int | None) -> HttpResult:
+        """`pid` is a process in the check's container, 0 for the host, or None if it is gone. Raises NotRunError."""
         base_result = HttpResult(name=name, url=str(check.url), container=sanitize_text(check.container, 120), ok=False)
-        pid = _find_container(check.container, snapshot) if check.container else 0
         if pid is None:
             return base_result.model_copy(
                 update={"problem": f"no container or pod named {base_result.container} is running"}
@@ -91,21 +92,21 @@ class HttpChecker:
         """The request to the first address that accepts a connection. None if the name does not resolve."""
         probe = with_url(self.probes["flow_request"], check.url, 1, seconds=check.seconds, pattern=check.body)
         requests = []
-        for address in await self._resolve(flow):
+        for address in await self.resolve(flow):
             visit = await self.run_probe(self.host, bind_flow(probe, replace(flow, to=address)))
-            request = _require_facts(visit, probe.name, FlowRequestFacts).requests[0]
+            request = require_facts(visit, probe.name, FlowRequestFacts).requests[0]
             if request.outcome == "unverified":
-                raise _NotRunError("the host does not trust the server's certificate, so the query string was not sent")
+                raise NotRunError("the host does not trust the server's certificate, so the query string was not sent")
             if request.outcome not in _CONNECT_FAILURES:
                 return request
             requests.append(request)
         return min(requests, key=lambda request: _CONNECT_FAILURES.index(request.outcome), default=None)
 
-    async def _resolve(self, flow: Flow) -> Sequence[str]:
+    async def resolve(self, flow: Flow) -> Sequence[str]:
         if is_address(flow.to):
             return [flow.to]
         visit = await self.run_probe(self.host, bind_flow(self.probes["flow_route"], flow))
-        return _require_facts(visit, "flow_route", FlowRouteFacts).addresses[:MAX_ADDRESSES]
+        return require_facts(visit, "flow_route", FlowRouteFacts).addresses[:MAX_ADDRESSES]
 
 
 def find_problem(check: HttpCheck, request: Request) -> str | None:
@@ -121,14 +122,14 @@ def find_problem(check: HttpCheck, request: Request) -> str | None:
     return "the body does not match" if check.body and not request.matched else None
 
 
-def _find_container(pattern: str, snapshot: Snapshot) -> int | None:
+def find_container(pattern: str, visit: VisitResult) -> int | None:
     """A process in the first matching container, or None if there certainly is none."""
-    facts = _require_facts(snapshot, "netns", NetnsFacts)
+    facts = require_facts(visit, "netns", NetnsFacts)
     for namespace in sorted(facts.namespaces.values(), key=lambda namespace: namespace.label):
         if not namespace.host and matches_pattern(namespace, pattern):
             return namespace.pid
     if facts.unseen:
-        raise _NotRunError(facts.unseen[0])
+        raise NotRunError(facts.unseen[0])
     return None
 
 
@@ -141,8 +142,8 @@ def matches_pattern(namespace: Namespace, pattern: str) -> bool:
     return fnmatchcase(namespace.label, pattern)
 
 
-def _require_facts(visit: VisitResult, probe: str, kind: type[F]) -> F:
+def require_facts(visit: VisitResult, probe: str, kind: type[F]) -> F:
     facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(probe)
     if isinstance(facts, kind):
         return facts
-    raise _NotRunError(facts.reason if isinstance(facts, Unknown) else f"a plugin has replaced the probe {probe}")
+    raise NotRunError(facts.reason if isinstance(facts, Unknown) else f"a plugin has replaced the probe {probe}")

@@ -219,7 +219,7 @@ class RunEvaluator:
             return report
         requester = await self._find_starter(sweep_run) or plan.request.actor
         hosts_by_name = {host.name: host for host in plan.hosts}
-        hosts = []
+        hosts: list[HostReport] = []
         for host in report.hosts:
             findings = [finding for finding in host.findings if (host.host, finding.fingerprint) in fault_keys]
             if findings and host.host in snapshots:
@@ -234,6 +234,8 @@ class RunEvaluator:
                 )
                 host = host.model_copy(update={"proposals": proposals})  # noqa: PLW2901 - the same host, with its proposals
             hosts.append(host)
+        if plan.request.channel:
+            hosts = list(await self.change_service.combine_proposals(hosts, requester, plan.run))
         return report.model_copy(update={"hosts": tuple(hosts)})
 
     async def _find_starter(self, sweep_run: SweepRun) -> Actor | None:

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Final
 
 from bot.core.change.approval import ChangeState
-from bot.core.hosts.host import Host
+from bot.core.hosts.host import ROLE_LABEL, Host
 from bot.core.report.report import HostReport
 from bot.core.trends.drift import AppliedSetting, list_applied_settings, may_have_changed
 from bot.core.trends.forecast import HISTORY_WINDOW
@@ -15,7 +15,6 @@ from bot.engine.ports.store import FleetHistory, StorePort
 
 HOST_BATCH_SIZE = 200
 """Hosts whose settings are loaded together. Each has about a hundred."""
-ROLE_LABEL = "role"
 """Hosts with the same value of this label are peers."""
 MAX_CHANGES_PER_HOST: Final = 200
 """How many of a host's latest changes are searched for kernel settings that netdiag set."""

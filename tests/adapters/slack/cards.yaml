@@ -421,7 +421,7 @@ cards:
       # ✅ node-3: change applied and verified
       *Change: *`net.core.somaxconn` 128 → 4096.
       *Now: *Dropped: none.
-      *Not rechecked: *the host could not be read: connection refused.
+      *Recheck inconclusive: *the host could not be read: connection refused.
       *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
       [Details] [Roll back… (Request a rollback? node-3: set 128 again. This needs approval.)] [Make permanent…]
       (Requested by dave · approved by bob)

@@ -126,6 +126,7 @@ APPLY_TRANSITION: dict[ChangeTransition, Callable[[ChangeRecord], Decision]] = {
         LATER,
     ),
     ChangeTransition.SUPERSEDE: lambda record: lifetime.record_successor(record, "f00d", LATER),
+    ChangeTransition.COMBINE: lambda record: approval.combine_change(record, "f00d", LATER),
     ChangeTransition.REVERT: lambda record: approval.mark_reverted(record, "f00d", LATER),
     ChangeTransition.STOP: lambda record: approval.stop_rollout(record, "node-4 is stale", "1 of 2 changed", LATER),
 }

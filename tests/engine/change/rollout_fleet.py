@@ -1,6 +1,6 @@
 """Fake hosts for rollouts."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -22,10 +22,10 @@ HOST_NAMES = [f"node-{number}" for number in range(1, BATCH_SIZE + 3)]
 class Fleet:
     """Hosts with one value each, and a bot for all of them."""
 
-    def __init__(self, root: Path) -> None:
+    def __init__(self, root: Path, names: Sequence[str] = HOST_NAMES) -> None:
         root.mkdir(exist_ok=True)
-        self.worlds = {name: ChangeHarness(root / name) for name in HOST_NAMES}
-        self.first = self.worlds[HOST_NAMES[0]]
+        self.worlds = {name: ChangeHarness(root / name) for name in names}
+        self.first = self.worlds[names[0]]
         self.plan_fields: dict[str, Mapping[str, Any]] = {}
         """What to override in the plan of each host."""
         set_value = self.first.actions["value.set"]
@@ -36,8 +36,8 @@ class Fleet:
             return result.model_copy(update=fields) if fields else result
 
         self.actions: Mapping[str, Action[Any]] = {"value.set": replace(set_value, plan=plan)}
-        hosts = {name: NODE.model_copy(update={"name": name}) for name in HOST_NAMES}
-        self.inventory = Inventory(hosts=hosts, groups={"web": tuple(HOST_NAMES[:2])})
+        hosts = {name: NODE.model_copy(update={"name": name}) for name in names}
+        self.inventory = Inventory(hosts=hosts, groups={"web": tuple(names[:2])})
 
     def bot(self) -> ChangeService:
         layout = self.first.host.layout

@@ -20,7 +20,7 @@ QUEUED = "tcp LISTEN 3 128 0.0.0.0:80 0.0.0.0:* shop[10]"
 CLIENT = "tcp ESTAB 0 0 10.0.0.1:80 10.0.0.9:40001 shop[10]"
 
 
-def build_snapshot(*rows, invocation="new", counters=None, socket_units=(), sysctls=None, **other_facts):
+def build_snapshot(*rows, invocation="new", counters=None, socket_units=(), sysctls=None, restarts=None, **other_facts):
     """`rows` are as the probe of `show connections` prints them. Without an invocation, the unit is not running."""
     table = "\n".join(["in 1 self", *(row for row in rows if not row.startswith("unix")), "end\n"])
     queues = [
@@ -30,7 +30,7 @@ def build_snapshot(*rows, invocation="new", counters=None, socket_units=(), sysc
         for kind, state, waiting, backlog, local, _, process in (row.split() for row in rows if row[0] != "+")
         if state == "LISTEN"
     ]
-    unit = Unit(name=SHOP.name, active=bool(invocation), main_pid=10, invocation=invocation)
+    unit = Unit(name=SHOP.name, active=bool(invocation), main_pid=10, invocation=invocation, restarts=restarts)
     sockets = {socket.name: socket for socket in socket_units}
     counters = Counters(value=counters or {}, delta=counters or {}, rate={})
     facts = {

@@ -18,18 +18,13 @@ from tests.engine.change.service_host import CLIENT, LISTENING, QUEUED, SHOP, Re
 from tests.fakes.approval import ALICE, BOB, make_slack_account
 from tests.fakes.changes import CONNECTION_FAILURE, PLAYBOOK, ChangeHarness, ValueFacts, load_values_playbook
 
+pytestmark = pytest.mark.usefixtures("_short_waits")
 SERVING = build_snapshot(LISTENING, CLIENT)
 IDLE = build_snapshot(LISTENING)
 STARTING = build_snapshot()
 STOPPED = build_snapshot(invocation="")
 WITHOUT_SS = build_snapshot(all_queues=Unknown("ss is not installed"))
 SINGLE_STEP = PLAYBOOK.partition("        then:")[0]
-
-
-@pytest.fixture(autouse=True)
-def _short_waits(monkeypatch):
-    monkeypatch.setattr("bot.engine.change.readiness.LISTEN_SECONDS", 0.01)
-    monkeypatch.setattr("bot.engine.change.readiness.STAY_UP_SECONDS", 0.01)
 
 
 async def apply_fix(harness, playbook=SINGLE_STEP, **settings):
@@ -86,8 +81,8 @@ async def test_a_failed_unit_is_reported_before_the_deadline(tmp_path):
 @pytest.mark.parametrize(
     ("before", "after", "effect", "note"),
     [
-        (IDLE, [SERVING], Effect.NOT_MEASURED, "is accepting connections on :80, and is serving clients"),
-        (IDLE, [IDLE], Effect.NOT_MEASURED, "is listening on :80, but no client was seen"),
+        (IDLE, [SERVING], Effect.NOT_MEASURED, "on :80, and clients are connecting. Responses: not checked."),
+        (IDLE, [IDLE], Effect.NOT_MEASURED, "listening on :80, but no client was seen. Responses: not checked."),
         (IDLE, [STARTING], Effect.DOWN, "is not listening on :80"),
         (STARTING, [STARTING], Effect.NOT_MEASURED, "has stayed up"),
         (STARTING, [STARTING, STOPPED], Effect.DOWN, "is not running"),
@@ -246,6 +241,7 @@ async def test_a_rollout_continues_only_while_its_earlier_hosts_are_ready(tmp_pa
     fleet.first = RestartHarness(tmp_path / "canary", *after, before=before)
     fleet.worlds = {"node-1": fleet.first, "node-2": RestartHarness(tmp_path / "second", SERVING)}
     fleet.visit_with = lambda host, *_arguments, **_options: fleet.worlds[host.name].visit_with()
+    fleet.run_probe = lambda host, probe: fleet.worlds[host.name].run_probe(host, probe)
     canary_id = (await request_rollout(fleet, "web")).change.id
     await fleet.first.vote(canary_id, BOB, fleet.bot())
     canary = await fleet.bot().wait_until_settled(canary_id)

@@ -11,6 +11,7 @@ from bot.core.change.approval import RECHECK_DELAY, ChangeState, Effect, awaits_
 from bot.core.change.change import LaterStep, Workload
 from bot.core.change.readiness import Baseline, explain_outage
 from bot.core.change.sequence import list_steps
+from bot.core.change.service_checks import CheckComparison, ChecksBefore
 from bot.core.path.answer import PathStatus
 from bot.core.visit.probe import Unknown
 from bot.core.visit.program import list_parameters
@@ -134,8 +135,8 @@ async def test_only_an_idle_public_tcp_port_gets_a_test_connection(tmp_path, row
 
 @pytest.mark.parametrize(("reading", "is_down"), [(IDLE, False), (STOPPED, True), (CONNECTION_FAILURE, False)])
 async def test_a_host_that_was_not_read_has_no_known_outage(tmp_path, reading, is_down):
-    bot, _ = await seed_applied_fix(tmp_path, after=[reading])
-    assert bool(await explain_known_outage(bot, NODE, [SHOP])) == is_down
+    bot, record = await seed_applied_fix(tmp_path, after=[reading])
+    assert bool(await explain_known_outage(bot, NODE, [record.change])) == is_down
 
 
 @pytest.mark.parametrize(
@@ -183,7 +184,7 @@ async def test_a_recheck_waits_while_another_change_is_running_on_the_host(other
 async def test_a_service_without_listeners_is_watched_for_longer(tmp_path, monkeypatch):
     bot, _ = await seed_applied_fix(tmp_path, after=[build_snapshot()])
     monkeypatch.setattr("bot.engine.change.readiness.STAY_UP_SECONDS", 3600)
-    watch = ReadinessWatch(bot, NODE, {SHOP: Baseline()})
+    watch = ReadinessWatch(bot, NODE, {SHOP: Baseline()}, CheckComparison(ChecksBefore()))
     with pytest.raises(TimeoutError):
         async with asyncio.timeout(0.05):
             await watch.wait(0, AsyncMock())

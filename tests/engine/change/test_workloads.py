@@ -181,7 +181,7 @@ async def test_short_connections_beside_another_server_are_watched(listener, out
         return build_snapshot(answered_clients=facts)
 
     context = SimpleNamespace(observer=SimpleNamespace(visit_with=visit_with, run_probe=run_probe))
-    states = await read_workloads(context, None, [SHOP])
+    states = await read_workloads(context, None, [SHOP], with_short_connections=True)
     assert bool(list_serving_listeners(read(listener, EXPORTER), states[SHOP])) == is_serving
 
 

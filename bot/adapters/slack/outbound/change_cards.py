@@ -129,8 +129,8 @@ class ChangeCards:
     async def complete_context(self, record: ChangeRecord, card_context: CardContext) -> CardContext:
         """Add what the store knows about the change's outcome and about related changes."""
         card_context = replace(card_context, related=await read_related(self.store, [record]))
-        if record.replaced_by:
-            newer_card = await CardReceipt.read(self.store, record.replaced_by)
+        if newer_id := record.combined_into if record.is_combined else record.replaced_by:
+            newer_card = await CardReceipt.read(self.store, newer_id)
             return replace(card_context, newer_url=link_to_card(self.api.me.url, newer_card) if newer_card else "")
         if record.state is not ChangeState.DONE:
             return card_context
@@ -143,7 +143,8 @@ class ChangeCards:
         records = await self.store.list(limit=500)
         run_records = [record for record in records if run_id in {record.run, *record.later_runs}]
         ids = {record.change.id for record in run_records}
-        replaced_records = [record for record in records if record.replaced_by in ids]  # they link to the new cards
+        # These link to the new cards.
+        replaced_records = [record for record in records if ids & {record.replaced_by, record.combined_into}]
         for record in (*reversed(run_records), *replaced_records):
             await self.show(record)
 
@@ -272,6 +273,8 @@ class ChangeCards:
             shares_card = preceding_step.change.host == record.change.host or record.change.reverts
             if receipt is None and shares_card and record.state not in OWN_CARD_STATES:
                 return None
+        if receipt is None and record.is_combined:
+            return None
         if receipt is None and record.denied_by == record.change.requester:
             return None  # it was withdrawn before anyone saw it
         if receipt is None or not receipt.ts:
@@ -341,7 +344,7 @@ class ChangeCards:
         phase = card_context.status(record).phase
         if record.state is ChangeState.DONE or record.state in UNSUCCESSFUL_STATES:
             self.on_finished()
-        if phase is Phase.PENDING:
+        if phase is Phase.PENDING or record.is_combined:
             return
         text = describe_phase(record, card_context)
         if phase is Phase.LOST:

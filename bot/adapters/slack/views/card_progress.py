@@ -81,6 +81,7 @@ _UNFINISHED_LINE = (UNFINISHED, "{unfinished}.")
 _NOTE_LINE = ("Note", "{result_note}.")
 _SUCCESSOR_LINE = ("Superseded by", "{successor}.")
 _PERSISTENCE_LINES = (("Not persistent", "{keep}."), _SUCCESSOR_LINE)
+_RECHECK_LINE = ("Recheck inconclusive", "{recheck_error}.")
 _WAIT_LINE = ("Not ready yet", "{wait}.")
 _REQUESTER = (NotificationAudience.REQUESTER,)
 _REQUESTER_AND_VOTERS = (NotificationAudience.REQUESTER, NotificationAudience.VOTERS)
@@ -123,7 +124,7 @@ WORDINGS: Mapping[str, Wording] = {
         ("{host}: change applied and verified",),
         (
             ("Rechecked", "still fixed at {held}."),
-            ("Not rechecked", "{recheck_error}."),
+            _RECHECK_LINE,
             _NOTE_LINE,
             *_PERSISTENCE_LINES,
             _HOSTS_LINE,
@@ -197,6 +198,7 @@ WORDINGS: Mapping[str, Wording] = {
             ("", "{does}."),
             _NOTE_LINE,
             ("Verification", "{proof}."),
+            _RECHECK_LINE,
             _UNFINISHED_LINE,
             *_PERSISTENCE_LINES,
             _HOSTS_LINE,
@@ -287,6 +289,8 @@ WORDINGS: Mapping[str, Wording] = {
 
 def find_card_phase(record: ChangeRecord, context: CardContext) -> Phase:
     """The phase of a change: a key of `WORDINGS`, unless it is pending."""
+    if record.is_combined:
+        return Phase.REPLACED
     phase = context.status(record).phase
     if context.fixed_since and phase is Phase.NEEDS_NEXT_STEP:
         return Phase.FIXED_LATER

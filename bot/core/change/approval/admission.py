@@ -59,7 +59,10 @@ def admit_proposal(
     competing_records = [
         old_record
         for old_record in open_records
-        if not find_expiry_reason(old_record.change, now) and _competes(old_record.change, new_record.change, offered)
+        if not find_expiry_reason(old_record.change, now)
+        # A combined rollout exists beside the proposals that it copies.
+        and old_record.is_combined_rollout == new_record.is_combined_rollout
+        and _competes(old_record.change, new_record.change, offered)
     ]
     replacement_reasons = {
         old_record.change.id: _explain_replacement(old_record, new_record, now) for old_record in competing_records
@@ -103,6 +106,16 @@ def replace_change(record: ChangeRecord, replacement: ChangeRecord, reason: str,
         reason=f"replaced by change {replacement_id}: {reason}",
         replaced_by=replacement_id,
     )
+
+
+def combine_change(record: ChangeRecord, rollout_id: str, now: datetime) -> Decision:
+    """Record that a rollout's card stands in for this proposal's. With an empty ID, it gets its own card again."""
+    transition = TransitionRequest(record, ChangeTransition.COMBINE, "system:rollout", now)
+    if problem := transition.invalid_transition_reason:
+        return transition.refuse(problem)
+    note = f"is part of the rollout {rollout_id}" if rollout_id else "is no longer part of a rollout"
+    data = {"rollout": rollout_id, "note": note}
+    return transition.move_to(record.state, data, reason=record.reason, combined_into=rollout_id)
 
 
 def record_repeated_request(record: ChangeRecord, requester: str, run: str, now: datetime) -> Decision:
@@ -155,6 +168,10 @@ def _may_replace(new: Change, old: Change) -> bool:
     return bool(new.reason or old.reverts or not old.reason)
 
 
+def _read_warning(change: Change) -> str:
+    return change.service.warning if change.service else ""
+
+
 def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) -> str:
     has_same_target = old.change.host_key == new.change.host_key and old.change.with_ == new.change.with_
     step_pairs = zip(list_steps(old.change), list_steps(new.change), strict=False)
@@ -177,6 +194,8 @@ def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) ->
         (old_hosts != new_hosts or new.change.skipped not in ((), old.change.skipped), "the set of hosts has changed"),
         (len(old.change.later) != len(new.change.later) and not old.change.reason, "its steps have changed"),
         (new.change.reason not in {"", old.change.reason}, "it was requested with a different reason"),
+        (_read_warning(old.change) != _read_warning(new.change), "its replicas have changed"),
+        (old.change.combines != new.change.combines, "the fix for one of its hosts has changed"),
         (has_other_cause and not old.change.reason, "it was for another finding"),
         (expires - now < (expires - created) / 4, "it was about to expire"),
     )

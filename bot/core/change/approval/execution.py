@@ -139,6 +139,13 @@ def _evaluate_approval(
     return tuple(vote for vote in votes if vote not in lookup_failures)
 
 
+def delay_change(record: ChangeRecord, cause: str, now: datetime) -> Decision:
+    """Record why an approved change is not claimed yet."""
+    if record.state is not ChangeState.APPROVED or record.reason.startswith(cause):
+        return Declined(record, cause)  # polling for the same cause is not worth an audit entry
+    return _delay(TransitionRequest(record, ChangeTransition.CLAIM, "system:replicas", now), cause)
+
+
 def _delay(transition: TransitionRequest, cause: str) -> Decision:
     """Keep the approval, and store the cause once so that the card can show it."""
     record = transition.record

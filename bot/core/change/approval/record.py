@@ -121,6 +121,29 @@ class ChangeRecord(FrozenModel):
     """The later change that has set the same state."""
     allows_self_approval: bool = Field(default=False, exclude_if=lambda allows: not allows)
     """Whether its own rules did when it was proposed. This only selects whom to ask; each vote checks the policy."""
+    combined_into: str = Field(default="", exclude_if=lambda rollout: not rollout)
+    """The rollout that has a copy of this proposal."""
+
+    @property
+    def is_approved(self) -> bool:
+        """Whether it has had its approvals, whatever has happened since."""
+        return len(self.votes) >= self.people and self.state not in (ChangeState.PENDING, ChangeState.DENIED)
+
+    @property
+    def is_combined(self) -> bool:
+        """Whether a rollout's card stands in for its own. That ends if someone decides it by its ID."""
+        return bool(self.combined_into) and not self.votes and self.denied_by is None
+
+    @property
+    def is_combined_rollout(self) -> bool:
+        """Whether it is an undecided rollout that only repeats the proposals of its hosts."""
+        return self.state is ChangeState.PENDING and bool(self.change.combines and self.change.others)
+
+    @property
+    def is_skipped(self) -> bool:
+        """Whether its host no longer called for the fix of an approved rollout, which then continues."""
+        is_withheld = self.state is ChangeState.STALE and self.intent_at is None
+        return is_withheld and self.is_approved and bool(self.change.combines)
 
     @property
     def is_lost(self) -> bool:

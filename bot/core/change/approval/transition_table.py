@@ -50,6 +50,7 @@ class ChangeTransition(StrEnum):
     REGAIN = "regain"
     DISMISS = "dismiss"
     SUPERSEDE = "supersede"
+    COMBINE = "combine"
 
 
 _EVENT_BY_OUTCOME = MappingProxyType(
@@ -70,6 +71,7 @@ TRANSITIONS: Mapping[tuple[ChangeState | None, ChangeTransition], Mapping[Change
         (None, ChangeTransition.PROPOSE): {ChangeState.PENDING: "ChangeProposed"},
         (ChangeState.PENDING, ChangeTransition.REQUEST_AGAIN): {ChangeState.PENDING: "ChangeAskedAgain"},
         (ChangeState.APPROVED, ChangeTransition.REQUEST_AGAIN): {ChangeState.APPROVED: "ChangeAskedAgain"},
+        (ChangeState.PENDING, ChangeTransition.COMBINE): {ChangeState.PENDING: "ChangeCombined"},
         (ChangeState.PENDING, ChangeTransition.REPLACE): {ChangeState.REPLACED: "ChangeReplaced"},
         (ChangeState.PENDING, ChangeTransition.APPROVE): {
             ChangeState.PENDING: "VoteCast",

@@ -1,0 +1,114 @@
+"""Decides which hosts are replicas of a service, and whether one of them can be interrupted now."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from bot.core.change.change import CheckResult, Workload
+from bot.core.change.readiness import NOT_RUNNING, WorkloadState, list_blocked_listeners
+from bot.core.hosts.host import ROLE_LABEL, Host, Inventory
+from bot.core.text import format_count, format_first_names, format_first_reasons
+
+_RANDOM_CHARACTER = "[bcdfghjklmnpqrstvwxz2456789]"
+_POD_SUFFIX = re.compile(rf"(-{_RANDOM_CHARACTER}{{6,10}})?-{_RANDOM_CHARACTER}{{5}}$|-[0-9]+$")
+"""What a Deployment, DaemonSet or StatefulSet appends to its own name."""
+MAX_NAMED_REPLICAS = 3
+
+
+def identify_service(workload: Workload) -> str:
+    """The same text for every replica."""
+    place = _POD_SUFFIX.sub("", workload.place) if workload.kind in ("pod", "process") else ""
+    return f"{workload.kind} {place} {workload.name}"
+
+
+def may_be_replicas(host: Host, other: Host) -> bool:
+    """Whether they share a group or a role. They are replicas if they also run the same service."""
+    role = host.labels.get(ROLE_LABEL)
+    return bool(set(host.groups) & set(other.groups)) or (role is not None and role == other.labels.get(ROLE_LABEL))
+
+
+def list_possible_replicas(inventory: Inventory, host: Host) -> list[Host]:
+    """The list starts after `host`, so that the hosts of a large group do not all read the same few."""
+    hosts = list(inventory.hosts.values())
+    index = next((index for index, other in enumerate(hosts) if other.name == host.name), 0)
+    return [
+        other for other in hosts[index:] + hosts[:index] if other.name != host.name and may_be_replicas(host, other)
+    ]
+
+
+@dataclass(frozen=True, slots=True)
+class Replica:
+    """One replica, as it was read. It has a second reading if it seemed not to be accepting clients in the first."""
+
+    host: str
+    workload: Workload
+    readings: Sequence[WorkloadState]
+    checks: Sequence[CheckResult] = ()
+
+    @property
+    def name(self) -> str:
+        return f"{self.workload.place} on {self.host}" if self.workload.kind == "pod" else self.host
+
+    def explain_outage(self, replicas: Sequence["Replica"]) -> str | None:
+        """Why it is not serving, or None. All `replicas` together show what a working one offers."""
+        state = self.readings[-1]
+        if not state.instance:
+            return NOT_RUNNING
+        if not state.listeners and any(replica.readings[-1].listeners for replica in replicas):
+            return "is not listening"
+        if list_blocked_listeners(self.readings):
+            return "is not accepting clients"
+        passing = {check.label for replica in replicas for check in replica.checks if check.passes}
+        failures = (check for check in self.checks if check.shows_outage or (check.problem and check.label in passing))
+        return next((f"is failing the {check.label}" for check in failures), None)
+
+
+@dataclass(slots=True)
+class ReplicaSurvey:
+    """What is known about the replicas of the service that a change interrupts."""
+
+    own: Replica | None
+    """The one that it interrupts; None if that could not be read."""
+    others: list[Replica] = field(default_factory=list)
+    unread: dict[str, str] = field(default_factory=dict)
+    """The reason, by host."""
+    skipped: int = 0
+    """Hosts that were not tried."""
+
+    @property
+    def is_own_down(self) -> bool:
+        return self.own is not None and self.explain_outage(self.own) is not None
+
+    @property
+    def is_last(self) -> bool:
+        """Whether no other replica is known to be serving, and none that could not be read might be."""
+        return not (self.is_own_down or self.list_serving() or self.unread)
+
+    def explain_outage(self, replica: Replica) -> str | None:
+        return replica.explain_outage([*filter(None, [self.own]), *self.others])
+
+    def list_serving(self) -> list[str]:
+        return [replica.host for replica in self.others if self.explain_outage(replica) is None]
+
+    def list_outages(self) -> Mapping[str, str]:
+        """By host: "web-1 is not running"."""
+        reasons = ((replica, self.explain_outage(replica)) for replica in self.others)
+        return {replica.host: f"{replica.name} {reason}" for replica, reason in reasons if reason}
+
+    def describe_outages(self) -> str:
+        return format_first_reasons(list(self.list_outages().values()), MAX_NAMED_REPLICAS)
+
+    def write_warning(self) -> str:
+        """For the card. Empty if the change takes no capacity away, or another replica is known to take over."""
+        if self.is_own_down:
+            return ""
+        unread = format_first_names(list(self.unread), MAX_NAMED_REPLICAS)
+        if self.list_serving():
+            return f"{unread} could not be read" if unread else ""
+        doubts = [self.describe_outages(), f"{unread} could not be read" if unread else ""]
+        if self.skipped:
+            doubts.append(f"netdiag did not read {format_count(self.skipped, 'more host')}")
+        if not any(doubts):
+            return ""
+        verb = "may be" if self.unread or self.skipped or self.own is None else "is"
+        return f"this {verb} the last replica that is serving: {'; '.join(filter(None, doubts))}"

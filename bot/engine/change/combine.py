@@ -1,0 +1,117 @@
+"""Gives one fault on several replicas one card, for a rollout.
+
+Each host keeps its own proposal, which a program can still approve by its ID. The rollout consists of copies, and its
+card stands in for theirs. Every function raises StoreUnavailable.
+"""
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+from bot.core.change import approval
+from bot.core.change.approval import ChangeRecord, ChangeState, Decision, Declined
+from bot.core.change.change import Change
+from bot.core.change.change_request import NotProposed
+from bot.core.change.combination import can_combine, find_member_decision, group_replicas, is_outdated
+from bot.core.change.policy import requester_name
+from bot.core.errors import ConfigError, RequestError
+from bot.core.people import Actor, actor_of_key
+from bot.core.report.report import HostReport, Proposal
+from bot.engine.change.context import ChangeContext
+from bot.engine.change.path_fixes import read_run_data
+from bot.engine.change.propose import new_change_id, submit_change
+from bot.engine.change.rollout import MAX_HOSTS, link_drafts, order_hosts
+from bot.engine.status import read_related
+
+MAX_PENDING_CHANGES = 1_000
+
+
+async def combine_proposals(
+    context: ChangeContext, reports: Sequence[HostReport], actor: Actor, run: str
+) -> list[HostReport]:
+    """Combine the proposals of a run that is answered in Slack, and name their rollouts in the reports."""
+    change_ids = [proposal.change for report in reports for proposal in report.proposals if proposal.refused is None]
+    with suppress(ConfigError):  # no card can be approved then
+        await _combine(context, change_ids, actor, requester_name(context.policy.policy(), actor), run)
+        await update_combined(context)
+    records = [record for change_id in change_ids if (record := await context.store.get(change_id))]
+    rollout_by_change = {record.change.id: record.combined_into for record in records if record.is_combined}
+    for rollout_id in set(rollout_by_change.values()):  # an earlier run may have combined them
+        await context.store.transact(
+            rollout_id, lambda current: approval.record_repeated_request(current, actor.key, run, context.clock.now())
+        )
+
+    def name_rollout(proposal: Proposal) -> Proposal:
+        return proposal.model_copy(update={"rollout": rollout_by_change.get(proposal.change, "")})
+
+    return [report.model_copy(update={"proposals": tuple(map(name_rollout, report.proposals))}) for report in reports]
+
+
+async def update_combined(context: ChangeContext) -> None:
+    """Make the proposals of each rollout follow it. If one of them has been decided, combine the others again."""
+    pending = await context.store.list(states=[ChangeState.PENDING], limit=MAX_PENDING_CHANGES)
+    rollout_ids = [record.combined_into for record in pending if record.is_combined]
+    rollout_ids += [record.change.id for record in pending if record.is_combined_rollout]
+    for rollout_id in dict.fromkeys(rollout_ids):
+        rollout = await context.store.get(rollout_id)
+        if rollout is not None:
+            await _update_rollout(context, rollout)
+
+
+async def _update_rollout(context: ChangeContext, rollout: ChangeRecord) -> None:
+    now = context.clock.now()
+    member_ids = [rollout.change.combines, *(other.combines for other in rollout.change.others)]
+    members = [record for member_id in member_ids if (record := await context.store.get(member_id))]
+    if is_outdated(rollout, members):
+
+        def withdraw(current: ChangeRecord) -> Decision:
+            if not is_outdated(current, members):
+                return Declined(current, "it has been decided")
+            return approval.cancel_fix(current, "the fix for one of its hosts has changed", now, is_unneeded=False)
+
+        rollout = (await context.store.transact(rollout.change.id, withdraw)).record
+    if rollout.state is ChangeState.STALE and not rollout.votes:
+        remaining_ids = [member.change.id for member in members if member.combined_into == rollout.change.id]
+        actor = actor_of_key(rollout.asker)
+        await _combine(context, remaining_ids, actor, rollout.change.requester, rollout.run, replaces=rollout.change.id)
+    related = await read_related(context.store, [rollout])
+    for member_id in member_ids:
+        await context.store.transact(member_id, lambda current: find_member_decision(current, rollout, related, now))
+
+
+async def _combine(
+    context: ChangeContext, change_ids: Sequence[str], actor: Actor, requester: str, run: str, *, replaces: str = ""
+) -> None:
+    records = [record for change_id in dict.fromkeys(change_ids) if (record := await context.store.get(change_id))]
+    # The rollout's changes belong to `run`, and would not find the path test that verifies another run's fix.
+    candidates = [
+        record
+        for record in records
+        if can_combine(record, context.clock.now()) and "path" not in await read_run_data(context, record)
+    ]
+    for group in group_replicas(candidates, context.inventory):
+        members = group[:MAX_HOSTS]
+        if any(member.combined_into in ("", replaces) for member in members):
+            # Hosts that need different approvals, for example, keep their own cards.
+            with suppress(NotProposed, ConfigError, RequestError):
+                await _propose_rollout(context, members, actor, requester, run)
+
+
+async def _propose_rollout(
+    context: ChangeContext, members: Sequence[ChangeRecord], actor: Actor, requester: str, run: str
+) -> None:
+    drafts = order_hosts([_copy_change(context, member.change, requester) for member in members])
+    findings = [await context.read_finding(draft.combines) for draft in drafts]
+    canary = await link_drafts(context, drafts, findings)
+    proposal = await submit_change(context, canary, actor, run=run, finding=findings[0])
+    if proposal.change != canary.id:
+        return
+    for member in members:
+        await context.store.transact(
+            member.change.id, lambda current: approval.combine_change(current, canary.id, context.clock.now())
+        )
+
+
+def _copy_change(context: ChangeContext, change: Change, requester: str) -> Change:
+    later = tuple(step.model_copy(update={"change": new_change_id(context)}) for step in change.later)
+    fields = {"id": new_change_id(context), "nonce": context.clock.token(), "later": later}
+    return change.model_copy(update={**fields, "requester": requester, "combines": change.id})

@@ -1,0 +1,86 @@
+"""Makes a change wait if it would interrupt a service that is already short of a replica."""
+
+from dataclasses import dataclass
+
+from bot.core.change.approval import ChangeRecord
+from bot.core.change.change import Change
+from bot.core.change.service_lock import LockEntry
+from bot.core.change.wording import list_hosts
+from bot.core.hosts.host import Host
+from bot.core.status.change import is_past_expiry
+from bot.core.timestamps import format_timestamp
+from bot.engine.change.context import ChangeContext
+from bot.engine.change.covered import find_canary
+from bot.engine.change.replicas import survey_replicas
+from bot.engine.change.service_lock import acquire_lock, list_interruptions
+
+LOCK_POLLS = 1
+OUTAGE_POLLS = 5
+"""Multiples of the poll interval between two attempts. Looking at an outage takes visits."""
+
+
+@dataclass(frozen=True, slots=True)
+class ReplicaWait:
+    """Why a change has to wait for another replica."""
+
+    reason: str
+    retry_after: float = 0.0
+    """Seconds until the next attempt, if the wait has a deadline."""
+    stops_rollout: bool = False
+
+
+async def reserve_service(context: ChangeContext, host: Host, record: ChangeRecord) -> ReplicaWait | None:
+    """None if the claimed change may be sent now. It then holds the service's lock. Raises StoreUnavailable."""
+    if not record.change.plan.workloads:
+        return None
+    if holder := await acquire_lock(context, record):
+        return _wait_for_lock(context, holder)
+    return await _find_outage_wait(context, host, record.change)
+
+
+async def find_replica_wait(context: ChangeContext, host: Host, record: ChangeRecord) -> ReplicaWait | None:
+    """What `reserve_service` would say, without a claim and its audit entries. Raises StoreUnavailable."""
+    change = record.change
+    if not change.plan.workloads or is_past_expiry(record, context.clock.now()):
+        return None
+    for interruption in await list_interruptions(context, change):
+        if interruption.is_in_progress:
+            return _wait_for_lock(context, interruption.entry)
+    # The first attempt reads the replicas only under its claim.
+    wait = await _find_outage_wait(context, host, change) if record.fence else None
+    return None if wait and wait.stops_rollout else wait
+
+
+def _wait_for_lock(context: ChangeContext, holder: LockEntry) -> ReplicaWait:
+    reason = f"waiting for {holder.workload} on {holder.host}, because only one replica is interrupted at a time"
+    return ReplicaWait(reason, LOCK_POLLS * context.poll_interval)
+
+
+async def _find_outage_wait(context: ChangeContext, host: Host, change: Change) -> ReplicaWait | None:
+    canary = await find_canary(context, change)
+    rollout_hosts = list_hosts(canary.change) if canary else (host.name,)
+    earlier_hosts = rollout_hosts[: rollout_hosts.index(host.name)]
+    # A rollout has stricter rules for its own earlier hosts (`find_earlier_outage`).
+    recent = [item for item in await list_interruptions(context, change) if item.entry.host not in earlier_hosts]
+    # The approver of a card that warned of the last replica has accepted the outage.
+    counts_on_others = bool(earlier_hosts) or bool(change.service and change.service.has_serving_replica)
+    if not (recent or counts_on_others):
+        return None
+    workload = change.plan.workloads[0]
+    required = [*earlier_hosts[-1:], *(item.entry.host for item in recent)]
+    survey = await survey_replicas(context, host, workload, required)
+    if survey.is_own_down:
+        return None
+    outages = survey.list_outages()
+    for item in recent:
+        if outage := outages.get(item.entry.host):
+            deadline = format_timestamp(item.watched_until)
+            reason = f"waiting until {deadline} for {workload} on {item.entry.host}: since its change, {outage}"
+            return ReplicaWait(reason, OUTAGE_POLLS * context.poll_interval)
+    if not (counts_on_others and survey.is_last):
+        return None
+    details = f" ({survey.describe_outages()})" if outages else ""
+    reason = f"{host.name} is the last replica of {workload} that is serving{details}"
+    if earlier_hosts:
+        return ReplicaWait(reason, stops_rollout=True)
+    return ReplicaWait(f"waiting for another replica: {reason}. To run it anyway, deny it and request it again")

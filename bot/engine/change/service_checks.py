@@ -1,0 +1,157 @@
+"""Runs the checks of the services that a change interrupts (`bot.core.change.service_checks`)."""
+
+import asyncio
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+
+from bot.core.change.change import Change, CheckResult, Workload
+from bot.core.change.readiness import WorkloadState
+from bot.core.change.service_checks import (
+    HOST_NAMESPACE,
+    ChecksBefore,
+    CheckTarget,
+    is_check_of,
+    list_health_results,
+)
+from bot.core.errors import RequestError
+from bot.core.hosts.endpoint import parse_address
+from bot.core.hosts.expected import merge_expected
+from bot.core.hosts.host import Host
+from bot.core.hosts.http_check import SECTION, HttpCheck, read_http_checks
+from bot.core.path.flow import Flow
+from bot.core.text import sanitize_text
+from bot.core.timestamps import parse_timestamp
+from bot.core.visit.snapshot import VisitResult
+from bot.engine.change.context import ChangeContext
+from bot.engine.diagnosis.http_checks import HttpChecker, NotRunError, find_container, require_facts
+from bot.engine.ports import value_kinds
+from bot.probes import flow_request, flow_route
+from bot.probes.host_addresses import HostAddressesFacts
+from bot.probes.http import HttpResult
+from bot.probes.netns import NetnsFacts
+
+MAX_SECONDS = 45
+"""For all HTTP checks of a service together. Before a change, they have to finish within its claim."""
+MAX_CARD_AGE = timedelta(minutes=5)
+"""A check that passed for a card this recent is not repeated before the change: a struggling server answers slowly."""
+
+States = Mapping[Workload, WorkloadState]
+Answers = Mapping[str, HttpResult | CheckResult]
+"""Recent results of HTTP checks, by name, which are used in place of a new request."""
+
+
+def _list_declared_checks(context: ChangeContext, host: Host) -> Mapping[str, HttpCheck]:
+    """Raises RequestError if the inventory has a mistake in them."""
+    declared = merge_expected(context.inventory.expect, host.expect).get(SECTION) or {}
+    return {sanitize_text(name, 60): check for name, check in read_http_checks(declared).items()}
+
+
+async def run_service_checks(
+    context: ChangeContext,
+    host: Host,
+    states: States,
+    earlier: Sequence[CheckResult] = (),
+    *,
+    answers: Answers | None = None,
+) -> list[CheckResult]:
+    """The checks that lead to these workloads now, and those that did in the `earlier` results."""
+    results = list_health_results(states.items())
+    labels = {result.label for result in results}
+    results += [
+        result.model_copy(update={"problem": "", "unread": "the container engine did not report it"})
+        for result in earlier
+        if result.kind == "health" and result.label not in labels
+    ]
+    if not states:
+        return results
+    try:
+        declared = _list_declared_checks(context, host)
+    except RequestError as error:
+        unknown = CheckResult(workload=next(iter(states)), kind="http", name="in the inventory")
+        lost = [result for result in earlier if result.kind == "http"] or [unknown]
+        return [*results, *(item.model_copy(update={"problem": "", "unread": f"expect.{error}"}) for item in lost)]
+    owners = {result.name: result.workload for result in earlier if result.kind == "http" and not result.unread}
+    runner = _HttpRunner(context, host, states, answers or {})
+    deadline = asyncio.get_running_loop().time() + MAX_SECONDS
+    for name, check in declared.items():
+        if result := await runner.run(name, check, owners.get(name), deadline):
+            results.append(result)
+    return results
+
+
+async def store_checks(context: ChangeContext, host: Host, change: Change, states: States) -> None:
+    is_recent = context.clock.now() - parse_timestamp(change.created) < MAX_CARD_AGE
+    on_card = change.service.checks if change.service and is_recent else ()
+    passed = [check for check in on_card if check.kind == "http" and check.passes and check.workload in states]
+    results = await run_service_checks(context, host, states, passed, answers={check.name: check for check in passed})
+    before = ChecksBefore(
+        results=tuple(results),
+        was_down=not all(state.listeners for state in states.values()),
+    )
+    await context.store.put_value(value_kinds.CHECKS_BEFORE, change.id, before.model_dump(mode="json"))
+
+
+async def read_checks_before(context: ChangeContext, steps: Sequence[Change]) -> ChecksBefore:
+    """If two steps interrupt one service, the results from before the first count."""
+    stored = [await context.store.get_value(value_kinds.CHECKS_BEFORE, step.id) for step in steps]
+    parts = [ChecksBefore.model_validate(value) for value in stored if value]
+    results = {result.label: result for part in reversed(parts) for result in part.results}
+    return ChecksBefore(results=tuple(results.values()), was_down=any(part.was_down for part in parts))
+
+
+@dataclass(slots=True)
+class _HttpRunner:
+    context: ChangeContext
+    host: Host
+    states: States
+    answers: Answers
+    _addresses: VisitResult | None = None
+
+    @property
+    def _checker(self) -> HttpChecker:
+        probes = {probe.name: probe for probe in (flow_request.PROBE, flow_route.PROBE)}
+        return HttpChecker(self.host, probes, self.context.observer.run_probe)
+
+    async def run(self, name: str, check: HttpCheck, owner: Workload | None, deadline: float) -> CheckResult | None:
+        """None for the check of another service. Without an `owner`, it is looked up."""
+        try:
+            async with asyncio.timeout_at(deadline):
+                pid = find_container(check.container, await self._read_addresses()) if check.container else 0
+                owner = owner or await self._find_owner(name, check, pid)
+                if owner is None:
+                    return None
+                result = self.answers.get(name) or await self._checker.run_check(name, check, pid)
+        except (NotRunError, TimeoutError) as error:
+            reason = str(error) or f"the checks took more than {MAX_SECONDS} s"
+            return CheckResult(workload=owner or next(iter(self.states)), kind="http", name=name, unread=reason)
+        return CheckResult(workload=owner, kind="http", name=name, problem=result.problem, status=result.status)
+
+    async def _find_owner(self, name: str, check: HttpCheck, pid: int | None) -> Workload | None:
+        if pid is None:
+            return None
+        for address in await self._checker.resolve(Flow(check.server, check.port, pid=pid)):
+            for namespace in await self._list_namespaces_with(address, pid):
+                target = CheckTarget(namespace, address, check.port)
+                for workload, state in self.states.items():
+                    if is_check_of(name, target, workload, state):
+                        return workload
+        return None
+
+    async def _list_namespaces_with(self, address: str, client_pid: int) -> list[str]:
+        """The labels of the namespaces that have this address. Empty if it belongs to another host."""
+        parsed = parse_address(address)
+        is_loopback = parsed is not None and (parsed.is_loopback or parsed.is_unspecified)
+        if is_loopback and not client_pid:
+            return [HOST_NAMESPACE]
+        visit = await self._read_addresses()
+        if is_loopback:
+            namespaces = require_facts(visit, "netns", NetnsFacts).namespaces.values()
+            return [namespace.label for namespace in namespaces if namespace.pid == client_pid]
+        owners = require_facts(visit, "host_addresses", HostAddressesFacts).namespaces.values()
+        return [owner.label for owner in owners if str(parsed) in owner.addresses]
+
+    async def _read_addresses(self) -> VisitResult:
+        if self._addresses is None:
+            self._addresses = await self.context.observer.quick_visit(self.host, ["netns", "host_addresses"])
+        return self._addresses

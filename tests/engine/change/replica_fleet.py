@@ -1,0 +1,127 @@
+"""Three fake replicas of shop.service, each with a declared HTTP check. Writing a host's value restarts its replica."""
+
+import asyncio
+import itertools
+from dataclasses import dataclass, replace
+
+from bot.core.change.approval import ChangeState
+from bot.core.change.change_request import DirectChangeRequest
+from bot.core.diagnosis.diagnosis import diagnose_snapshot
+from bot.core.hosts.host import Inventory
+from bot.core.visit.probe import Unknown
+from bot.engine.change.offers import propose_offers
+from bot.probes.flow_request import FlowRequestFacts, Request
+from bot.probes.unit_details import UnitDetails, UnitDetailsFacts
+from tests.engine.change.rollout_fleet import Fleet
+from tests.engine.change.service_host import CLIENT, LISTENING, QUEUED, SHOP, build_snapshot
+from tests.fakes.approval import ALICE, BOB, make_slack_account
+from tests.fakes.changes import CONNECTION_FAILURE, NODE, PLAYBOOK, REQUESTER, load_values_playbook
+
+REPLICAS = ("node-1", "node-2", "node-3")
+SHOP_CHECK = {"shop": {"url": "http://127.0.0.1/health"}}
+
+
+@dataclass(frozen=True)
+class Mode:
+    """How a replica behaves. A `status` of 0 is no response, and None a request that the gate refuses."""
+
+    rows: tuple[str, ...] = (LISTENING, CLIENT)
+    status: int | None = 200
+    is_running: bool = True
+    is_installed: bool = True
+    is_reachable: bool = True
+
+
+WORKING = Mode()
+BROKEN = Mode(status=500)
+WARMING_UP = Mode(status=503)
+NOT_FOUND = Mode(status=404)
+IDLE = Mode((LISTENING,))
+STALLED = Mode((QUEUED,), 0)
+STOPPED = Mode((), 0, is_running=False)
+ABSENT = replace(STOPPED, is_installed=False)
+UNREACHABLE = Mode(is_reachable=False)
+UNCHECKABLE = Mode(status=None)
+
+
+class ReplicaFleet(Fleet):
+    """`before` and `after` have each host's mode. In a list, each request moves on to the next one."""
+
+    def __init__(self, root, checks=SHOP_CHECK):
+        super().__init__(root, REPLICAS)
+        self.plan_fields = {name: {"workloads": (SHOP,)} for name in REPLICAS}
+        self.before = dict.fromkeys(REPLICAS, WORKING)
+        self.after = dict.fromkeys(REPLICAS, WORKING)
+        self.restarts = dict.fromkeys(REPLICAS, itertools.repeat(0))
+        """What each reading shows as NRestarts."""
+        self.requests = []
+        hosts = {name: NODE.model_copy(update={"name": name, "groups": ("web",)}) for name in REPLICAS}
+        self.inventory = Inventory(hosts=hosts, groups={"web": REPLICAS}, expect={"http": checks} if checks else {})
+        self.playbook = load_values_playbook(PLAYBOOK.partition("        then:")[0], self.actions)
+        self.store, self.clock = self.first.store, self.first.clock
+
+    def bot(self, ready_timeout=1):
+        ports = {"inventory": self.inventory, "actions": self.actions, "observer": self, "shell": self}
+        return self.first.bot(
+            **ports, playbooks={"values": self.playbook}, poll_interval=0.01, ready_timeout=ready_timeout
+        )
+
+    @property
+    def restarted(self):
+        return [name for name in REPLICAS if self.worlds[name].host.write_count]
+
+    def _find_mode(self, name, *, advance=False):
+        modes = (self.after if name in self.restarted else self.before)[name]
+        if not isinstance(modes, list):
+            return modes
+        return modes.pop(0) if advance and len(modes) > 1 else modes[0]
+
+    async def visit_with(self, host, *_arguments, **_options):
+        mode = self._find_mode(host.name)
+        if not mode.is_reachable:
+            return CONNECTION_FAILURE
+        count = next(self.restarts[host.name])
+        invocation = f"{host.name in self.restarted} {count}" if mode.is_running else ""
+        return build_snapshot(*mode.rows, invocation=invocation, restarts=count)
+
+    async def run_probe(self, host, probe):
+        mode = self._find_mode(host.name, advance=probe.name == "flow_request")
+        details = UnitDetails(name=SHOP.name, load_state="loaded" if mode.is_installed else "not-found")
+        request = Request(outcome="complete" if mode.status else "refused", phase="transfer", status=mode.status or 0)
+        answer = Unknown("no rule allows it") if mode.status is None else (FlowRequestFacts(requests=[request]),)
+        self.requests += [host.name] * (probe.name == "flow_request")
+        return build_snapshot(flow_request=answer, unit_details=(UnitDetailsFacts(units={SHOP.name: details}),))
+
+    async def request(self, target, **settings):
+        """The record of a direct request."""
+        request = DirectChangeRequest(target, "value.set", {"value": "new"}, "INC-1")
+        bot = self.bot(**settings)
+        bot.playbooks = {}
+        return await bot.request_change(request, make_slack_account(ALICE), "r1")
+
+    async def diagnose(self, *names, run="r1", **settings):
+        """The reports, with a proposal for each host."""
+        reports = []
+        for name in names:
+            host, bot = self.inventory.hosts[name], self.bot(**settings)
+            snapshot = await self.visit(host, ())
+            report = diagnose_snapshot([self.playbook], snapshot, {})
+            proposals = await propose_offers(bot, bot.playbooks, host, snapshot, report.findings, REQUESTER, run)
+            reports.append(report.model_copy(update={"proposals": proposals}))
+        return reports
+
+    async def propose(self, name, **settings):
+        (report,) = await self.diagnose(name, **settings)
+        return await self.store.get(report.proposals[0].change)
+
+    async def approve(self, record):
+        await self.first.vote(record.change.id, BOB, self.bot())
+        return record.change.id
+
+    async def run_to_end(self, record):
+        return await self.bot().wait_until_settled(await self.approve(record))
+
+    async def wait_for_state(self, change_id, state=ChangeState.DONE):
+        async with asyncio.timeout(20):
+            while (await self.store.get(change_id)).state is not state:
+                await asyncio.sleep(0.01)
