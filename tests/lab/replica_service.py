@@ -1,4 +1,4 @@
-"""A server that starts as /run/replica.mode says, and a client that logs which servers do not answer.
+"""An HTTP server that starts as /run/replica.mode says, and a client that logs which servers do not answer.
 
 replica_service.py serve | watch ADDRESS...
 """
@@ -14,6 +14,7 @@ from pathlib import Path
 
 PORT = 7002
 SLOW_START_SECONDS = 5
+CRASH_SECONDS = 12
 MAX_ROUNDS = 10_000
 
 
@@ -24,14 +25,19 @@ def serve():
     if mode == "listens-late":
         time.sleep(SLOW_START_SECONDS)
     signal.signal(signal.SIGHUP, move_to_new_process)
+    signal.signal(signal.SIGALRM, crash)
     with socket.create_server(("127.0.0.1" if mode == "only-loopback" else "", PORT), backlog=512) as listener:
         if mode == "never-accepts":
             signal.pause()
         if mode in ("accepts-late", "exits"):
             time.sleep(SLOW_START_SECONDS)
+        warm_at = time.monotonic() + (SLOW_START_SECONDS if mode == "warms-up" else 0)
         while mode != "exits":
             with suppress(OSError), listener.accept()[0] as client:
-                client.sendall(b"served")
+                client.settimeout(1)
+                if client.recv(4096):
+                    status = 500 if mode == "answers-500" else 503 if time.monotonic() < warm_at else 200
+                    client.sendall(f"HTTP/1.0 {status} X\r\nContent-Length: 0\r\n\r\n".encode())
 
 
 def move_to_new_process(*_signal):
@@ -42,10 +48,17 @@ def move_to_new_process(*_signal):
         os._exit(0)
 
 
+def crash(*_signal):
+    """Start a crash loop, in which a supervisor replaces the process at once."""
+    move_to_new_process()
+    signal.alarm(CRASH_SECONDS)
+
+
 def is_served(address):
     try:
         with socket.create_connection((address, PORT), timeout=2) as connection, connection.makefile() as response:
-            return response.read() == "served"
+            connection.sendall(b"GET / HTTP/1.0\r\n\r\n")
+            return response.read().startswith("HTTP/1.0 200")
     except OSError:
         return False
 

@@ -3,6 +3,8 @@
 import shlex
 from pathlib import Path
 
+import yaml
+
 from bot.core.change.change_request import DirectChangeRequest
 from bot.core.people import AccountStatus
 from netdiag_demo.fleet.disk import HERE
@@ -32,6 +34,15 @@ async def start_replica(fleet, host):
     await run_on(fleet, host, INSTALL + START)
 
 
+def declare_replicas(fleet):
+    """Put the replicas into one group, with an HTTP check."""
+    path = fleet.inventory_dir / "hosts.yaml"
+    inventory = yaml.safe_load(path.read_text())
+    check = {"url": f"http://127.0.0.1:{replica_service.PORT}/", "timeout": "2s"}
+    inventory["groups"]["replicas"] = {"hosts": list(REPLICAS), "expect": {"http": {"home": check}}}
+    path.write_text(yaml.safe_dump(inventory))
+
+
 async def set_start_mode(fleet, host, mode):
     await run_on(fleet, host, f"echo {mode} >/run/replica.mode")
 
@@ -44,7 +55,10 @@ async def approve(netdiag, change_id):
     return record
 
 
-async def request_and_approve(netdiag, target, action="service.restart", **params):
+async def request_change(netdiag, target, action="service.restart", **params):
     request = DirectChangeRequest(target, action, {"unit": "replica", **params}, "INC-1")
-    record = await netdiag.app.operations.request_change(request, AccountStatus(ALICE), lambda _: None)
-    return await approve(netdiag, record.change.id)
+    return (await netdiag.app.operations.request_change(request, AccountStatus(ALICE), lambda _: None)).change.id
+
+
+async def request_and_approve(netdiag, target, action="service.restart", **params):
+    return await approve(netdiag, await request_change(netdiag, target, action, **params))

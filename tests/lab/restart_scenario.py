@@ -1,14 +1,28 @@
 """Restarts three replicas in random ways, while a real client keeps calling each of them."""
 
+import asyncio
 import random
 from dataclasses import dataclass
+from datetime import timedelta
+from unittest.mock import patch
 
 from bot.core.change.approval import ChangeState, Effect
+from bot.engine.change.recheck import recheck_fixes
 from netdiag_demo import Fleet
-from tests.lab.replicas import REPLICAS, approve, request_and_approve, run_on, set_start_mode, start_replica
+from tests.lab.replicas import (
+    REPLICAS,
+    approve,
+    request_and_approve,
+    request_change,
+    run_on,
+    set_start_mode,
+    start_replica,
+)
 from tests.lab.session import LabSession
 
-SLOW_STARTS = ("listens-late", "accepts-late")
+WARM_UP = ("warms-up",)
+WRONG_ANSWER = ("answers-500",)
+SLOW_STARTS = ("listens-late", "accepts-late", *WARM_UP)
 FAILED_STARTS = ("never-listens", "never-accepts", "only-loopback", "exits")
 CLIENT_HOST = REPLICAS[0]
 
@@ -19,23 +33,23 @@ class RestartScenario:
     netdiag: LabSession
     generator: random.Random
 
-    async def run(self, step_count):
-        """Every five steps have one of each kind, so that a short sequence tests them all."""
+    async def run(self, round_count):
+        """Each round has one step of every kind, so that a short sequence tests them all."""
         for host in REPLICAS:
             await start_replica(self.fleet, host)
         addresses = " ".join(self.fleet.hosts[host].address for host in REPLICAS)
         await run_on(self.fleet, CLIENT_HOST, f"run client $PYTHON -I -S replica.py watch {addresses}")
         kinds = [(step, modes) for step in (self.fix_stall, self.roll_out) for modes in (SLOW_STARTS, FAILED_STARTS)]
-        kinds.append((self.recover_before_approval, SLOW_STARTS))
-        for number in range(step_count):
-            if number % len(kinds) == 0:
-                self.generator.shuffle(kinds)
-            step, modes = kinds[number % len(kinds)]
-            await self.take_step(step, self.generator.choice(REPLICAS), self.generator.choice(modes))
+        kinds += [(step, WRONG_ANSWER) for step in (self.fix_stall, self.roll_out, self.approve_all_at_once)]
+        kinds += [(self.recover_before_approval, SLOW_STARTS), (self.crash_after_fix, WARM_UP)]
+        for _ in range(round_count):
+            self.generator.shuffle(kinds)
+            for step, modes in kinds:
+                await self.take_step(step, self.generator.choice(REPLICAS), self.generator.choice(modes))
 
     async def take_step(self, step, host, mode):
         print(f"{step.__name__}: {host} {mode}")
-        self.netdiag.app.change_service.ready_timeout = 12 if mode in FAILED_STARTS else 60
+        self.netdiag.app.change_service.ready_timeout = 60 if mode in SLOW_STARTS else 12
         earlier_rounds = await self.read_rounds()
         assert earlier_rounds[-1] == set()
         await step(host, mode)
@@ -66,8 +80,34 @@ class RestartScenario:
         assert is_served or record.effect is not Effect.RESOLVED, "it is called fixed, but the client is not served"
         if mode in SLOW_STARTS:
             assert record.effect is Effect.RESOLVED
-        else:
+        elif mode in FAILED_STARTS:
             assert record.effect == "down" or "the service is down" in record.reason
+        return record
+
+    async def crash_after_fix(self, host, mode):
+        record = await self.fix_stall(host, mode)
+        await run_on(self.fleet, host, "kill -ALRM $(cat /run/replica.pid)")
+        with patch("bot.engine.change.recheck._age", lambda _, due: timedelta(minutes=4 * (due == record))):
+            await recheck_fixes(self.netdiag.app.change_service)
+        record = await self.netdiag.app.store.get(record.change.id)
+        assert (record.effect, "has restarted" in record.effect_note) == (Effect.DOWN, True)
+        await start_replica(self.fleet, host)
+
+    async def approve_all_at_once(self, host, mode):
+        """The replica that fails is repaired manually, a few seconds after netdiag has reported it."""
+        others = [replica for replica in REPLICAS if replica != host]
+        await set_start_mode(self.fleet, host, mode)
+        change_ids = [await request_change(self.netdiag, host)]
+        for replica in others:
+            await set_start_mode(self.fleet, replica, *WARM_UP)
+            change_ids.append(await request_change(self.netdiag, replica, ready_timeout="60"))
+        async with asyncio.TaskGroup() as tasks:
+            failing, *working = [tasks.create_task(approve(self.netdiag, change_id)) for change_id in change_ids]
+            await failing
+            await asyncio.sleep(3)
+            await start_replica(self.fleet, host)
+        assert [task.result().state for task in working] == [ChangeState.DONE] * 2, "an approved restart did not run"
+        assert failing.result().effect is Effect.DOWN
 
     async def recover_before_approval(self, host, mode):
         change_id = await self.stall(host, mode)
@@ -81,5 +121,5 @@ class RestartScenario:
             await set_start_mode(self.fleet, replica, mode if replica == host else self.generator.choice(SLOW_STARTS))
         canary = await request_and_approve(self.netdiag, ",".join(REPLICAS))
         failed_hosts = (await self.read_rounds())[-1]
-        assert failed_hosts == ({host} if mode in FAILED_STARTS else set()), "the rollout has not waited for a replica"
+        assert failed_hosts == (set() if mode in SLOW_STARTS else {host}), "the rollout has not waited for a replica"
         assert bool(canary.stopped) == bool(failed_hosts)

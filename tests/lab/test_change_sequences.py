@@ -1,5 +1,6 @@
 """Random sequences of requests, approvals and rollbacks keep a real IPVS service working, while servers die and return.
-Others restart the replicas of a service that stall, recover, start slowly or fail to start.
+Others restart the replicas of a service that stall, recover, start slowly, fail to start, answer with errors or crash
+later, in rollouts and with approvals that overlap.
 
 `make chaos` runs longer sequences. SEQUENCE_SEED, SEQUENCE_RUNS and SEQUENCE_STEPS select them.
 """
@@ -19,7 +20,7 @@ from bot.core.people import AccountStatus
 from netdiag_demo import Fleet
 from tests.lab.conftest import PEOPLE
 from tests.lab.prune_network import build_network, remove_services, start_peers, watch_clients
-from tests.lab.replicas import REPLICAS
+from tests.lab.replicas import REPLICAS, declare_replicas
 from tests.lab.restart_scenario import RestartScenario
 from tests.lab.session import ALICE, BOB, CAROL, LabSession, open_session
 
@@ -233,9 +234,8 @@ async def test_no_change_breaks_the_service_and_every_rollback_works(network, se
 @pytest.mark.needs("fleet")
 @pytest.mark.timeout(60 * STEPS)
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_fixed_means_served_and_a_rollout_takes_down_one_replica_at_most(seed, tmp_path):
-    async with (
-        Fleet.up(tmp_path / "fleet", hosts=len(REPLICAS), people=PEOPLE) as fleet,
-        open_session(fleet, tmp_path) as netdiag,
-    ):
-        await RestartScenario(fleet, netdiag, random.Random(seed)).run(STEPS // 3 + 1)
+async def test_fixed_means_served_and_approvals_take_down_one_replica_at_most(seed, tmp_path):
+    async with Fleet.up(tmp_path / "fleet", hosts=len(REPLICAS), people=PEOPLE) as fleet:
+        declare_replicas(fleet)
+        async with open_session(fleet, tmp_path) as netdiag:
+            await RestartScenario(fleet, netdiag, random.Random(seed)).run(STEPS // 20 + 1)
