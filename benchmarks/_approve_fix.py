@@ -14,6 +14,7 @@ from bot.core.people import AccountStatus, Actor
 from bot.core.report.request import RunRequest
 from bot.settings import CHECKED_OUT_PLAYBOOKS, Settings
 from netdiag_demo import Fleet
+from netdiag_demo.fleet import inventory_files
 
 REQUESTER, *APPROVERS = (Actor("terminal", name) for name in ("alice", "bob", "carol"))
 
@@ -28,6 +29,8 @@ class _Accounts:
 async def _time_fix(directory: Path) -> float:
     people = {actor.id: {"terminal": actor.id} for actor in (REQUESTER, *APPROVERS)}
     async with Fleet.up(directory / "fleet", people=people) as fleet:
+        if hasattr(inventory_files, "declare_http_check"):  # as `netdiag demo` does since 0.7.0
+            inventory_files.declare_http_check(fleet.inventory_dir)
         settings = Settings(state=directory / "state", inventory=fleet.inventory_dir, playbooks=CHECKED_OUT_PLAYBOOKS)
         async with open_app(settings) as app:
             app.directory.directories["terminal"] = _Accounts()

@@ -9,8 +9,14 @@ from pathlib import Path
 
 from benchmarks._namespace import ROOT
 
-RELEASES = {"0.3.0.dev0": "a801793f", "0.3.0": "fa64b8e7", "0.4.0": "517cfc4b", "0.5.0": "ba939e44"}
-PREVIOUS_RELEASE = "0.5.0"
+RELEASES = {
+    "0.3.0.dev0": "a801793f",
+    "0.3.0": "fa64b8e7",
+    "0.4.0": "517cfc4b",
+    "0.5.0": "ba939e44",
+    "0.6.0": "78568f31",
+}
+PREVIOUS_RELEASE = "0.6.0"
 THIS_VERSION = "This version"
 
 

@@ -9,7 +9,7 @@ from typing import Any
 import yaml
 
 from bot.adapters.files import initial_config
-from netdiag_demo.fleet.plan import FleetLayout
+from netdiag_demo.fleet.plan import POD_ADDRESS, SHOP, FleetLayout
 
 ADMIN_KEY = "admin_ed25519"
 """The key that logs in as root on a fleet whose bot key only reaches the gate."""
@@ -79,6 +79,14 @@ def write_inventory(
         hosts["expect"] = {"ipvs": expected_services}
     write_yaml(directory / "hosts.yaml", hosts)
     write_policy(directory, people, self_approval)
+
+
+def declare_http_check(directory: Path) -> None:
+    """Add a check of the pod's nginx to hosts.yaml."""
+    path = directory / "hosts.yaml"
+    hosts = yaml.safe_load(path.read_text())
+    check = {"url": f"http://{POD_ADDRESS}:8080/healthz"}
+    write_yaml(path, {**hosts, "labels": {f"role={SHOP.labels['role']}": {"expect": {"http": {"shop": check}}}}})
 
 
 def write_policy(directory: Path, people: PolicyPeople, self_approval: str) -> None:

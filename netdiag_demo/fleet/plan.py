@@ -37,6 +37,7 @@ http {
     access_log @LOG@ json;
     server {
         listen 80 backlog=4096;
+        listen 8080 backlog=64;  # for health checks
         return 200 "sold\\n";
     }
 }

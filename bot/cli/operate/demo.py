@@ -201,6 +201,7 @@ async def _run_slack_and_hosts(
         async with fleet_context as fleet, control.serve_requests(fleet):
             inventory_dir = fleet.inventory_dir
             slack.state.suggestions = tour.list_live_tour(fleet)
+            inventory_files.declare_http_check(inventory_dir)
             inventory_files.write_sweeps(inventory_dir, "alice", channel_ids["netops"], first=first_sweep_at)
             yield (
                 {**overrides, "inventory": inventory_dir},
