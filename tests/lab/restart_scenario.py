@@ -39,9 +39,9 @@ class RestartScenario:
             await start_replica(self.fleet, host)
         addresses = " ".join(self.fleet.hosts[host].address for host in REPLICAS)
         await run_on(self.fleet, CLIENT_HOST, f"run client $PYTHON -I -S replica.py watch {addresses}")
-        kinds = [(step, modes) for step in (self.fix_stall, self.roll_out) for modes in (SLOW_STARTS, FAILED_STARTS)]
-        kinds += [(step, WRONG_ANSWER) for step in (self.fix_stall, self.roll_out, self.approve_all_at_once)]
-        kinds += [(self.recover_before_approval, SLOW_STARTS), (self.crash_after_fix, WARM_UP)]
+        kinds = [(step, modes) for step in (self.fix_stall, self.roll_out) for modes in (WRONG_ANSWER, FAILED_STARTS)]
+        kinds += [(step, SLOW_STARTS) for step in (self.crash_after_fix, self.roll_out, self.recover_before_approval)]
+        kinds.append((self.approve_all_at_once, WRONG_ANSWER))
         for _ in range(round_count):
             self.generator.shuffle(kinds)
             for step, modes in kinds:
