@@ -1,8 +1,10 @@
-"""Restart counts and health verdicts are those of the real engines, and are reset when the facts say so."""
+"""Restart counts and health verdicts are those of the real engines, and are reset when the facts say so. They verify
+a restart."""
 
 from bot.core.visit.probe import Reading
 from bot.core.visit.recording import load_recording
 from bot.probes import container_engine
+from tests.containers.advice import LIMITS_FILE, approve
 from tests.containers.engine import Engine
 from tests.machines.controller import Netdiag
 from tests.support.waiting import wait_until
@@ -49,3 +51,26 @@ def test_restarts_and_health_follow_the_engine(engine: Engine, netdiag: Netdiag)
     assert read_states(engine, netdiag)["shop"] == (1, "")
     engine.cli("start shop")
     assert read_states(engine, netdiag)["shop"] == (0, "starting")
+
+
+def test_a_restart_is_verified_by_the_checks_of_its_container(engine: Engine, netdiag: Netdiag) -> None:
+    engine.machine.write(LIMITS_FILE, "allow read\nallow container.restart host\nallow connect anywhere 127.0.0.1\n")
+    checks = '{web: {url: "http://127.0.0.1:8080/"}, other: {url: "http://127.0.0.1:8081/"}}'
+    netdiag.controller.sh(f"echo 'expect: {{http: {checks}}}' >>{netdiag.directory}/inventory/hosts.yaml")
+    engine.machine.sh("touch /srv/healthy")
+    engine.start("shop", "serve 80", f"-p 8080:80 {HEALTH_CHECK}")
+    wait_for(engine, "shop", "0 healthy")
+    label = engine.label("shop")
+
+    def request() -> str:
+        netdiag.cli("propose", "box", "container.restart", f"container={label}", "--reason=test")
+        return netdiag.pending()[0]["change"]
+
+    result = approve(netdiag, request())
+    assert result["effect_note"].endswith(f"Health check of {label}: healthy. HTTP check web: status 200."), result
+
+    started = engine.inspect("shop", "{{.State.Pid}}")
+    engine.machine.sh(f"systemd-run sh -c 'while kill -0 {started}; do sleep 0.1; done; rm /srv/healthy'")
+    netdiag.program = "NETDIAG_READY_TIMEOUT=10 netdiag"
+    result = approve(netdiag, request())
+    assert (result["effect"], "is failing the health check" in result["effect_note"]) == ("down", True), result

@@ -281,7 +281,9 @@ def message_text(message: StoredMessage) -> str:
 
 
 @asynccontextmanager
-async def open_team(root: Path, store: str | None = None, bots: int = 1, port: int = 0) -> AsyncIterator[Team]:
+async def open_team(
+    root: Path, store: str | None = None, bots: int = 1, port: int = 0, groups: object = None
+) -> AsyncIterator[Team]:
     clock = SkewedClock()
     hosts = Hosts(root, clock)
     action = hosts.harnesses[HOSTS[0]].actions["value.set"]
@@ -302,7 +304,9 @@ async def open_team(root: Path, store: str | None = None, bots: int = 1, port: i
             team = Team(root, slack, hosts, clock, store)
             channel = slack.channels["netops"]
             (root / "inventory").mkdir()
-            team.write("hosts.yaml", {"hosts": {name: {"address": "127.0.0.1"} for name in HOSTS}})
+            team.write(
+                "hosts.yaml", {"hosts": {name: {"address": "127.0.0.1"} for name in HOSTS}, "groups": groups or {}}
+            )
             team.write("alerts.yaml", {"channel": channel, "owner": "alice", "repeat_interval": "1m", "default": {}})
             sweep = {"cron": "0 0 29 2 *", "target": "all", "channel": channel, "owner": "alice"}
             team.write("sweeps.yaml", {"sweeps": {"fleet": sweep}})

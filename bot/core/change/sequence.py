@@ -99,8 +99,8 @@ def strictest_risk(change: Change) -> Risk:
 
 
 def is_disruptive(change: Change) -> bool:
-    """Whether it may interrupt traffic. Only a reversible change with a low risk does not."""
-    return strictest_risk(change) is not Risk.LOW
+    """Whether it may interrupt traffic. Only a reversible change with a low risk that restarts nothing does not."""
+    return strictest_risk(change) is not Risk.LOW or bool(list_workloads(list_steps(change)))
 
 
 def list_workloads(steps: Iterable[Change]) -> tuple[Workload, ...]:

@@ -116,11 +116,15 @@ def follow_fix(change: str, records: Mapping[str, ChangeRecord], now: datetime) 
 
 
 def first_changes(records: Sequence[ChangeRecord]) -> Sequence[ChangeRecord]:
-    # The rollout of a combined proposal says how far its fix is.
-    records = [record for record in records if not record.is_combined]
+    records = [record for record in records if not _is_represented_elsewhere(record)]
     successor_ids = {change_id for record in records for change_id in (record.follow_up, record.replaced_by)}
     successor_ids |= {step.change for record in records for step in record.change.later}
     return [record for record in records if record.change.id not in successor_ids and record.change.reverts is None]
+
+
+def _is_represented_elsewhere(record: ChangeRecord) -> bool:
+    """A combined proposal follows its rollout, and the successor of a replaced rollout may be for other hosts."""
+    return record.is_combined or bool(record.change.combines and record.replaced_by)
 
 
 def _find_stage(record: ChangeRecord, now: datetime) -> FixStage:

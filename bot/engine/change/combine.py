@@ -4,11 +4,11 @@ Each host keeps its own proposal, which a program can still approve by its ID. T
 card stands in for theirs. Every function raises StoreUnavailable.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 
 from bot.core.change import approval
-from bot.core.change.approval import ChangeRecord, ChangeState, Decision, Declined
+from bot.core.change.approval import OPEN_STATES, ChangeRecord, ChangeState, Decision, Declined
 from bot.core.change.change import Change
 from bot.core.change.change_request import NotProposed
 from bot.core.change.combination import can_combine, find_member_decision, group_replicas, is_outdated
@@ -33,7 +33,7 @@ async def combine_proposals(
     with suppress(ConfigError):  # no card can be approved then
         await _combine(context, change_ids, actor, requester_name(context.policy.policy(), actor), run)
         await update_combined(context)
-    records = [record for change_id in change_ids if (record := await context.store.get(change_id))]
+    records = await _read_records(context, change_ids)
     rollout_by_change = {record.change.id: record.combined_into for record in records if record.is_combined}
     for rollout_id in set(rollout_by_change.values()):  # an earlier run may have combined them
         await context.store.transact(
@@ -51,41 +51,54 @@ async def update_combined(context: ChangeContext) -> None:
     pending = await context.store.list(states=[ChangeState.PENDING], limit=MAX_PENDING_CHANGES)
     rollout_ids = [record.combined_into for record in pending if record.is_combined]
     rollout_ids += [record.change.id for record in pending if record.is_combined_rollout]
-    for rollout_id in dict.fromkeys(rollout_ids):
-        rollout = await context.store.get(rollout_id)
-        if rollout is not None:
-            await _update_rollout(context, rollout)
+    for rollout in await _read_records(context, rollout_ids):
+        await _update_rollout(context, rollout)
 
 
 async def _update_rollout(context: ChangeContext, rollout: ChangeRecord) -> None:
-    now = context.clock.now()
     member_ids = [rollout.change.combines, *(other.combines for other in rollout.change.others)]
-    members = [record for member_id in member_ids if (record := await context.store.get(member_id))]
-    if is_outdated(rollout, members):
-
-        def withdraw(current: ChangeRecord) -> Decision:
-            if not is_outdated(current, members):
-                return Declined(current, "it has been decided")
-            return approval.cancel_fix(current, "the fix for one of its hosts has changed", now, is_unneeded=False)
-
-        rollout = (await context.store.transact(rollout.change.id, withdraw)).record
-    if rollout.state is ChangeState.STALE and not rollout.votes:
+    members = await _read_records(context, member_ids)
+    if is_outdated(rollout, members) or (rollout.state is ChangeState.STALE and not rollout.votes):
         remaining_ids = [member.change.id for member in members if member.combined_into == rollout.change.id]
         actor = actor_of_key(rollout.asker)
         await _combine(context, remaining_ids, actor, rollout.change.requester, rollout.run, replaces=rollout.change.id)
+        rollout = await _withdraw(context, rollout, await _read_records(context, member_ids))
     related = await read_related(context.store, [rollout])
     for member_id in member_ids:
-        await context.store.transact(member_id, lambda current: find_member_decision(current, rollout, related, now))
+        await context.store.transact(
+            member_id, lambda current: find_member_decision(current, rollout, related, context.clock.now())
+        )
+
+
+async def _withdraw(context: ChangeContext, rollout: ChangeRecord, members: Sequence[ChangeRecord]) -> ChangeRecord:
+    """Replace an outdated rollout with the card that its remaining hosts have now."""
+    open_members = [member for member in members if member.state in OPEN_STATES]
+    other_ids = [member.combined_into for member in open_members if member.combined_into != rollout.change.id]
+    successors = [*await _read_records(context, other_ids), *sorted(open_members, key=lambda item: len(item.votes))]
+
+    def decide(current: ChangeRecord) -> Decision:
+        reason, now = "the fix for one of its hosts has changed", context.clock.now()
+        if not is_outdated(current, members):
+            return Declined(current, "it has been decided")
+        if successors:
+            return approval.replace_change(current, successors[0], reason, now)
+        return approval.cancel_fix(current, reason, now, is_unneeded=all(member.unneeded for member in members))
+
+    return (await context.store.transact(rollout.change.id, decide)).record
+
+
+async def _read_records(context: ChangeContext, change_ids: Iterable[str]) -> list[ChangeRecord]:
+    records = [await context.store.get(change_id) for change_id in dict.fromkeys(change_ids) if change_id]
+    return [record for record in records if record]
 
 
 async def _combine(
     context: ChangeContext, change_ids: Sequence[str], actor: Actor, requester: str, run: str, *, replaces: str = ""
 ) -> None:
-    records = [record for change_id in dict.fromkeys(change_ids) if (record := await context.store.get(change_id))]
     # The rollout's changes belong to `run`, and would not find the path test that verifies another run's fix.
     candidates = [
         record
-        for record in records
+        for record in await _read_records(context, change_ids)
         if can_combine(record, context.clock.now()) and "path" not in await read_run_data(context, record)
     ]
     for group in group_replicas(candidates, context.inventory):

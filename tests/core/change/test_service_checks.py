@@ -5,7 +5,7 @@ import pytest
 from bot.core.change.change import Workload
 from bot.core.change.readiness import Listener, ListenerState, WorkloadState
 from bot.core.change.replicas import identify_service
-from bot.core.change.service_checks import CheckTarget, is_check_of
+from bot.core.change.service_checks import CheckComparison, ChecksBefore, CheckTarget, is_check_of, list_health_results
 
 SHOP = Workload(kind="unit", name="shop.service")
 
@@ -55,3 +55,30 @@ def test_a_check_belongs_to_the_service_that_it_reaches_or_names(name, target, s
 def test_the_pods_of_one_controller_are_replicas(pod, other, *, expected):
     services = {identify_service(Workload(kind="pod", name="app", place=name)) for name in (pod, other)}
     assert (len(services) == 1) == expected
+
+
+def read_health(verdict):
+    return list_health_results([(SHOP, WorkloadState("1", health=verdict))])
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "meaning"),
+    [
+        ("healthy", "healthy", set()),
+        ("healthy", "starting", {"regression", "warm-up", "failing"}),
+        ("healthy", "unhealthy", {"regression", "warm-up", "failing"}),
+        ("unhealthy", "starting", {"warm-up", "failing"}),
+        ("unhealthy", "unhealthy", {"failing"}),
+        ("unhealthy", "healthy", {"cure"}),
+        ("", "", set()),
+    ],
+)
+def test_a_health_check_counts_like_an_http_check(before, after, meaning):
+    comparison = CheckComparison(ChecksBefore(results=tuple(read_health(before))), read_health(after))
+    answers = {
+        "regression": comparison.find_regression(),
+        "warm-up": comparison.find_warm_up(),
+        "failing": comparison.list_still_failing(),
+        "cure": comparison.shows_cure(),
+    }
+    assert {name for name, answer in answers.items() if answer} == meaning

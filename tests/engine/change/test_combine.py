@@ -1,5 +1,7 @@
 """One fault on several replicas gets one card, for a rollout. Each host's own proposal still changes only that host."""
 
+from dataclasses import replace
+
 import pytest
 
 from bot.core.change.approval import ChangeState, Effect
@@ -10,9 +12,10 @@ from bot.core.report.report import Risk
 from bot.core.status.change import Phase
 from bot.engine.change.search import list_changes_of
 from bot.engine.status import read_change_status
-from tests.engine.change.replica_fleet import BROKEN, REPLICAS, STALLED, ReplicaFleet
+from tests.engine.change.replica_fleet import BROKEN, REPLICAS, STALLED, WORKING, ReplicaFleet
+from tests.engine.change.service_host import SHOP
 from tests.fakes.approval import BOB, make_slack_account
-from tests.fakes.changes import REQUESTER
+from tests.fakes.changes import PLAYBOOK, REQUESTER, load_values_playbook
 
 pytestmark = pytest.mark.usefixtures("_short_waits")
 FIRST, SECOND, THIRD = REPLICAS
@@ -113,3 +116,19 @@ async def test_a_host_that_has_recovered_is_skipped(fleet, recovered):
     status = await read_change_status(fleet.store, canary, fleet.clock.now())
     assert fleet.restarted == [host for host in REPLICAS if host != recovered]
     assert (status.phase in (Phase.FIXED, Phase.APPLIED), canary.stopped) == (True, "")
+
+
+@pytest.mark.parametrize(("second", "changed"), [(WORKING, list(REPLICAS)), (BROKEN, [FIRST, SECOND])])
+async def test_a_fix_with_two_steps_is_finished_on_each_host_before_the_next(fleet, second, changed):
+    def plan_restart(params, snapshot):
+        plan = fleet.worlds[snapshot.host].actions["value.serve"].plan(params, snapshot)
+        return plan.model_copy(update={"workloads": (SHOP,), "risk": Risk.MEDIUM, "inverse": plan.steps})
+
+    fleet.plan_fields, fleet.after[SECOND] = {}, second
+    fleet.actions = {**fleet.actions, "value.serve": replace(fleet.first.actions["value.serve"], plan=plan_restart)}
+    fleet.playbook = load_values_playbook(PLAYBOOK.replace("expected: true", "together: true"), fleet.actions)
+    await diagnose_in_slack(fleet)
+    canary = await fleet.run_to_end(*await list_cards(fleet))
+    served = [host for host, harness in fleet.worlds.items() if harness.served.read_text().strip() == "new"]
+    assert (fleet.restarted, served, bool(canary.stopped)) == (changed, changed, second is BROKEN)
+    assert await fleet.store.list(states=[ChangeState.PENDING]) == []

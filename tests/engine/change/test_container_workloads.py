@@ -7,7 +7,7 @@ from bot.core.visit.probe import Unknown
 from bot.engine.change.workloads import describe_workload
 from bot.probes._listings.queues import AcceptQueue, QueueListing
 from bot.probes.container_details.facts import ContainerDetails, ContainerDetailsFacts, Supervisor
-from bot.probes.container_engine.facts import Container, ContainerEngineFacts
+from bot.probes.container_engine.facts import Container, ContainerEngineFacts, PublishedPort
 from bot.probes.netns import NetnsFacts
 from tests.engine.change.service_host import SHOP, build_snapshot
 
@@ -77,3 +77,28 @@ def test_a_unit_has_the_listeners_of_the_containers_that_it_runs(name, fields, l
     details = ContainerDetailsFacts(containers=[ContainerDetails(id="ab", name=name, supervisors=[supervisor])])
     state = describe(SHOP, container_details=(details,))
     assert [(listener.port, listener.container) for listener in state.listeners] == listeners
+
+
+@pytest.mark.parametrize(
+    ("workload", "supervised", "expected"),
+    [
+        (CONTAINER, [], ("healthy", {8080}, 3, True)),
+        (Workload(kind="container", name="removed"), [], ("", set(), None, False)),
+        (SHOP, [], ("", set(), None, True)),
+        (SHOP, ["web", "db"], ("unhealthy", {8080}, None, True)),
+    ],
+)
+def test_a_workload_has_the_verdict_and_ports_of_its_own_containers(workload, supervised, expected):
+    ports = [PublishedPort(port=8080, target_port=80), PublishedPort(port=53, target_port=53, protocol="udp")]
+    containers = [
+        Container(engine="docker", id="ab", name="web", label="web", pid=7, health="healthy", ports=ports, restarts=3),
+        Container(engine="docker", id="cd", name="db", label="db", pid=8, health="unhealthy"),
+    ]
+    supervisors = [Supervisor(unit=SHOP.name, role="attached")]
+    details = [ContainerDetails(id="ab", name=name, supervisors=supervisors) for name in supervised]
+    state = describe(
+        workload,
+        container_engine=(ContainerEngineFacts(containers=containers),),
+        container_details=(ContainerDetailsFacts(containers=details),),
+    )
+    assert (state.health, state.published_ports, state.restarts, state.exists) == expected

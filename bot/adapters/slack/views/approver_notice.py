@@ -136,7 +136,7 @@ def describe_end(record: ChangeRecord, reader: str = "", *, more_waiting: bool =
     if record.state is ChangeState.DENIED:
         denier = "You" if record.denied_by == reader else record.denied_by
         return f"{denier} denied {fix_label}. {no_action_note}".rstrip()
-    if record.state is ChangeState.REPLACED:
+    if record.state is ChangeState.REPLACED or record.is_combined:
         replaced_label = _name_fix_or_rollback(record, "the") if record.change.reverts else "the one"
         return f"A newer fix replaced {format_step(record.change) or replaced_label} on {host}."
     voters = ["You" if vote.person == reader else vote.person for vote in record.votes]
