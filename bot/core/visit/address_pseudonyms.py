@@ -216,7 +216,7 @@ _DASHED_IPV4 = re.compile(r"(?<=\bip-)\d{1,3}(?:-\d{1,3}){3}(?!\w)")
 """An address inside a cloud host name: `ip-10-0-0-7`."""
 _HEX_ADDRESS_PATTERNS = (
     (
-        re.compile(r"/net/(?:tcp|udp|raw)6?:|^(?:listens|peer \d+) [0-9A-F]{8}"),
+        re.compile(r"/net/(?:tcp|udp|raw)6?:|^(?:listens|uses|peer \d+) [0-9A-F]{8}"),
         re.compile(r"\b(?:[0-9A-F]{32}|[0-9A-F]{8})(?=:[0-9A-F]{4}\b)"),
         True,
     ),

@@ -8,6 +8,7 @@ compared rather than sockets, because clients time out and retry.
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
+from bot.core.ephemeral_ports import USUAL_PORTS, EphemeralPorts
 from bot.core.hosts.address import is_internal
 from bot.core.text import format_first_names
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
@@ -39,6 +40,7 @@ from bot.probes.failing_flows.startup import downgrade_startup_polling
 from bot.probes.kernel_tables import KernelTablesFacts
 from bot.probes.netns import get_engines, get_namespaces, label_namespaces
 from bot.probes.silent_peers import SilentPeersFacts
+from bot.probes.sysctl_net import find_ephemeral_ports
 
 MIN_FAILING_CONNECTIONS = 3
 """Fewer failing connections may be one health checker whose backend is down on purpose."""
@@ -57,7 +59,7 @@ MAX_WINDOWS_PER_RTT = 3
 
 SAMPLE_COUNT = 3
 _DIRECTION_BY_UNANSWERED_KIND = {"ignored": "inbound", "unanswered": "forwarded"}
-_WORKING_LINE = re.compile(r"uses ([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")
+_WORKING_LINE = re.compile(r"uses ([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})(?: ([0-9A-F]{4}))?")
 MAX_IDLE_TICKS = 3
 """Clock ticks of CPU time in 0.3 s up to which a server is idle."""
 
@@ -72,11 +74,10 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
     text, configs = split_server_configs("\n".join(lines))
     lines = text.rstrip("\n").split("\n")
     rows_by_netns, unreplied_entries = parse_rows(line for line in lines[1:] if not _WORKING_LINE.fullmatch(line))
-    working_destinations = {
-        (str(parse_socket_address(row[1])), int(row[2], 16)) for row in map(_WORKING_LINE.fullmatch, lines) if row
-    }
     labels = label_namespaces(other_facts)
     known_namespaces = get_namespaces(other_facts)
+    host_netns = next((key for key, namespace in known_namespaces.items() if namespace.host), "")
+    working_destinations = set(_list_used_servers(lines, _find_ports(host_netns, other_facts)))
     scopes = {
         key: NamespaceScope(key, namespace.label, 0 if namespace.host else namespace.pid)
         for key, namespace in known_namespaces.items()
@@ -131,6 +132,29 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
         unseen=unseen,
         **log_fields,
     )
+
+
+def _find_ports(netns: str, other_facts: JoinedFacts) -> EphemeralPorts:
+    return find_ephemeral_ports(get_known_facts(other_facts, "sysctl_net"), netns)
+
+
+def _list_used_servers(lines: Sequence[str], ports: EphemeralPorts) -> Iterator[tuple[str, int]]:
+    """The peers that are servers. The others are clients of a listener that has closed, or have a temporary port."""
+    for row in filter(None, map(_WORKING_LINE.fullmatch, lines)):
+        peer_port = int(row[2], 16)
+        # Gates of earlier releases print no local port.
+        is_outbound = row[3] is None or ports.classify(int(row[3], 16)) != "fixed"
+        # A client may bind its port too, as NFS does.
+        is_server_port = ports.classify(peer_port) == USUAL_PORTS.classify(peer_port) == "fixed"
+        if is_server_port or (is_outbound and ports.classify(peer_port) != "ephemeral"):
+            yield str(parse_socket_address(row[1])), peer_port
+
+
+def _is_late_reply(observed: ObservedPackets, ports: EphemeralPorts) -> bool:
+    """Whether the datagrams were meant for a client that has closed its socket, rather than for a server."""
+    kind = ports.classify(observed.port)
+    is_from_server = observed.peer_port is not None and ports.classify(observed.peer_port) == "fixed"
+    return kind == "ephemeral" or (kind == "ambiguous" and is_from_server)
 
 
 def _explain_skipped(namespaces: Mapping[str, NamespaceRows], labels: Mapping[str, str]) -> Iterator[str]:
@@ -195,7 +219,7 @@ def _evaluate_packets(
     if observed.kind == "closed":
         # A sender of logs or metrics often outlives its receiver, so this is only a suspicion.
         endpoints = observed.peer, observed.local, observed.port
-        if has_enough_failures:
+        if has_enough_failures and not _is_late_reply(observed, _find_ports(scope.netns, other_facts)):
             return scope.build_flow("refused", "inbound", endpoints, observed.packets, protocol="udp")
         return None
     if observed.kind in ("refused", "rejected", "reset"):
@@ -423,6 +447,6 @@ PROBE = Probe(
     after=("netns", "silent_peers", "kernel_tables"),
     labels=("silent_peers", "kernel_tables"),
     gather=GATHER,
-    optional_after=("packet_filter", "keepalived", "container_engine"),
+    optional_after=("packet_filter", "keepalived", "container_engine", "sysctl_net"),
     quotes_logs=True,
 )

@@ -103,11 +103,13 @@ function failing_flows_counters(i,   snmp, netstat_path, snmp6, timeouts, handsh
     closed "," time_waits "," data "," connects
 }
 
-# Prints "uses ADDRESS:PORT" from a TCP table.
-# The servers with an established or recently closed connection. Ports from 32768 up belong to clients.
-function failing_flows_list_used(path,   line, word, rows, listens, seen, local_port, peer_end, state) {
+# Prints "uses ADDRESS:PORT LOCAL_PORT" for the peers of established or recently closed connections without a listener.
+# Peers from the start of the ephemeral range up have their own quota, so that they cannot displace the usual servers.
+function failing_flows_list_used(path,   line, word, rows, listens, seen, local_port, peer_end, state, first_port) {
+  split(file_text("/proc/sys/net/ipv4/ip_local_port_range"), word)
+  first_port = sprintf(":%04X", word[1])
   while (rows++ < FAILING_FLOWS_MAX_ROWS && (getline line <path) > 0) {
-    if (line !~ / 0A [0-9A-F]+:|:[0-7][0-9A-F][0-9A-F][0-9A-F] 0[16] /) continue
+    if (line !~ / 0[16A] [0-9A-F]+:/) continue
     split(line, word)
     local_port = word[2]
     peer_end = word[3]
@@ -115,8 +117,9 @@ function failing_flows_list_used(path,   line, word, rows, listens, seen, local_
     sub(/.*:/, "", local_port)
     if (is_listen_state(state)) {
       listens[local_port] = 1
-    } else if (!(local_port in listens) && !seen[peer_end]++ && failing_flows_used++ < FAILING_FLOWS_MAX_USED) {
-      say("uses " peer_end)
+    } else if (!(local_port in listens) && !seen[peer_end]++ &&
+        failing_flows_used[substr(peer_end, length(peer_end) - 4) < first_port]++ < FAILING_FLOWS_MAX_USED) {
+      say("uses " peer_end " " local_port)
     }
   }
   close(path)

@@ -21,6 +21,8 @@ class ObservedPackets(NamedTuple):
     local: str
     sender: str
     packets: int
+    peer_port: int | None = None
+    """The highest source port of the datagrams for a closed UDP port. Gates of earlier releases do not report it."""
 
 
 class UnrepliedEntries(NamedTuple):
@@ -235,6 +237,18 @@ def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[Unr
                     local=parse_ip(local),
                     sender="" if sender == "-" else parse_ip(sender),
                     packets=parse_number(count),
+                )
+                rows_by_netns[netns].observed_packets.append(packets)
+            case ["stray", netns, peer, peer_port, local, port, count]:
+                packets = ObservedPackets(
+                    kind="closed",
+                    protocol="udp",
+                    peer=parse_ip(peer),
+                    port=parse_number(port),
+                    local=parse_ip(local),
+                    sender="",
+                    packets=parse_number(count),
+                    peer_port=parse_number(peer_port),
                 )
                 rows_by_netns[netns].observed_packets.append(packets)
             case ["unreplied", "tcp" | "udp" as protocol, to, port, recent_count, age, source, translated, pid]:

@@ -19,6 +19,7 @@
 #   closing NAMESPACE PORT CLIENT CLOSED TOTAL   a server closed CLOSED of TOTAL connections right after accepting them
 #   runs NAMESPACE PROGRAM                       a running program whose health checks may explain the failures
 #   heard NAMESPACE KIND PROTOCOL PEER PORT LOCAL ICMP_SENDER|- COUNT
+#   stray NAMESPACE PEER PEER_PORT LOCAL PORT COUNT   UDP datagrams arrived for a port without a socket
 #
 # PORT is the server's port. KIND, if PEER is the server:
 #   refused     a SYN was answered with a reset
@@ -32,7 +33,6 @@
 #   unserved    a SYN arrived for a port without a listener
 #   ignored     a SYN for a listening port got no reply
 #   unanswered  a SYN for another host, LOCAL, got no reply
-#   closed      a UDP datagram arrived for a port without a socket
 import array
 import os
 import select
@@ -75,7 +75,6 @@ STATE_SYN_RECV = "03"
 STATE_LISTEN = "0A"
 DISCARD_PORT = 9
 DNS_PORT = 53
-FIRST_EPHEMERAL_PORT = 32768
 
 FIN = 0x01
 SYN = 0x02
@@ -306,6 +305,7 @@ class InboundTracker:
         self.success_times = defaultdict(list)  # by server port
         self.client_ports = defaultdict(set)  # by (peer, port, local)
         self.working = set()  # of Flow
+        self.strays = defaultdict(list)  # the peer port of each datagram, by (peer, local, closed port)
 
     def add_tcp(self, segment, peer, local, timestamp):
         if len(segment) < TCP_BYTES_THROUGH_FLAGS:
@@ -329,9 +329,9 @@ class InboundTracker:
     def add_udp(self, datagram, peer, local):
         if len(datagram) < DESTINATION_PORT.stop:
             return
-        port = int.from_bytes(datagram[DESTINATION_PORT], "big")
-        if port not in self.ports.udp and port < FIRST_EPHEMERAL_PORT:  # ephemeral ports get late replies
-            self.counts[Flow("closed", IPPROTO_UDP, peer, port, local, "-")] += 1
+        peer_port, port = struct.unpack_from("!HH", datagram)
+        if port not in self.ports.udp:
+            self.strays[peer, local, port].append(peer_port)
 
     def add_icmp(self, message, sender, local, timestamp):
         """Counts a "destination unreachable" that quotes a SYN or a DNS query."""
@@ -453,6 +453,7 @@ class Capture:
         if self.reports_unanswered:
             self.count_unanswered_syns()
         self.print_counted_flows()
+        self.print_strays()
         if self.reports_rare:
             self.print_silent_servers()
         if self.inbound.client_ports:
@@ -591,6 +592,12 @@ class Capture:
             min_count = 1 if self.reports_rare and flow.kind != "attempted" else 2
             if count >= min_count and not self.inbound.has_fallback(flow):
                 self.print_flow(flow, count)
+
+    def print_strays(self):
+        """Prints the closed UDP ports that got several datagrams. The lowest come first, because servers use those."""
+        rows = sorted((port, peer, local, ports) for (peer, local, port), ports in self.inbound.strays.items())
+        for port, peer, local, peer_ports in [row for row in rows if len(row[3]) > 1][:MAX_FLOWS]:
+            self.print_row("stray", peer, max(peer_ports), local, port, len(peer_ports))
 
     def print_silent_servers(self):
         """Prints the SYNs of local clients without a reply. An attempt that has just begun proves nothing."""
