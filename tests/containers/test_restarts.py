@@ -1,5 +1,4 @@
-"""Restart counts and health verdicts are those of the real engines, and are reset when the facts say so. They verify
-a restart."""
+"""Restart counts, health verdicts and crash loops are those of the real engines. Verdicts also verify a restart."""
 
 from bot.core.visit.probe import Reading
 from bot.core.visit.recording import load_recording
@@ -74,3 +73,19 @@ def test_a_restart_is_verified_by_the_checks_of_its_container(engine: Engine, ne
     netdiag.program = "NETDIAG_READY_TIMEOUT=10 netdiag"
     result = approve(netdiag, request())
     assert (result["effect"], "is failing the health check" in result["effect_note"]) == ("down", True), result
+
+
+def test_only_a_container_that_keeps_failing_is_in_a_crash_loop(engine: Engine, netdiag: Netdiag) -> None:
+    commands = {"crashing": "sleep 4; exit 3", "periodic": "sleep 4"}
+    for name, command in commands.items():
+        engine.cli(f"run -d --name {name} -v /usr:/usr:ro --restart always app sh -c '{command}'")
+    engine.start("steady", "serve 80", "--restart always")
+    engine.machine.sh(f"kill -KILL {engine.inspect('steady', '{{.State.Pid}}')}")
+    wait_until(
+        lambda: all(int(engine.inspect(name, "{{.RestartCount}}")) > 3 for name in commands), "restarts", seconds=90
+    )
+    host = netdiag.diagnose(engine.machine)
+    (finding,) = host["findings"]
+    assert (finding["id"], finding["scope"]["container"]) == ("crash-loop", engine.label("crashing"))
+    assert finding["summary"].endswith("(status 3)")
+    assert (host["undecided"], host["proposals"]) == ([], [])

@@ -1,4 +1,4 @@
-"""`path` names the failed systemd unit behind a refused port, and its fix brings the service back."""
+"""`path`, sweeps and diagnoses name the systemd unit that has failed, and a fix brings it back."""
 
 import pytest
 
@@ -105,3 +105,67 @@ def test_a_restart_is_proposed_only_once_the_logged_reason_is_gone(machine, netd
         machine.sh(cure)
         (proposal,) = netdiag.json("path", "web", f"{machine.address}:80")["proposals"]
         assert netdiag.approve(proposal["change"])["effect"] == "resolved"
+
+
+def install_unit(machine: Machine, name: str, *settings: str) -> None:
+    lines = ("[Service]", *settings, "[Install]", "WantedBy=multi-user.target", "")
+    machine.write(f"/etc/systemd/system/{name}.service", "\n".join(lines))
+
+
+def test_a_failed_unix_server_is_down_and_a_starting_unit_is_not(machine: Machine, controller: Machine) -> None:
+    netdiag = Netdiag(controller)
+    netdiag.add(machine, gate=True)
+    wait = "[ ! -e /run/deployed ] || sleep 600"
+    server = "/usr/bin/gunicorn wsgiref.simple_server:demo_app --bind"
+    install_unit(machine, "migrating", f"ExecStartPre=/bin/sh -c '{wait}'", f"ExecStart={server} :8210")
+    install_unit(machine, "loading", "Type=notify", f"ExecStart=/bin/sh -c '{wait}; exec {server} :8211'")
+    install_unit(machine, "queued", f"ExecStart={server} :8212", "[Unit]", "After=migrating.service")
+    for name in ("restarted", "stopped"):
+        install_unit(machine, name, f"ExecStart={server} unix:/run/{name}.sock")
+    php = machine.sh("cd /lib/systemd/system; basename php*-fpm.service .service")
+    machine.sh(f"systemctl enable --now migrating loading queued restarted stopped {php}")
+    machine.wait_until("[ $(ss -Hltx | grep -cE ':821|/run/(restarted|stopped|php/)') = 6 ]")
+    netdiag.cli("sweep", "fleet", "--once")
+    netdiag.cli("sweep", "fleet", "--once")
+    machine.sh(f"sed -i 's/^pm = .*/pm = typo/' /etc/php/*/fpm/pool.d/www.conf; ! systemctl restart {php}")
+    machine.wait_until(f"systemctl is-failed {php}")
+    machine.sh("systemctl stop stopped; systemctl restart restarted")
+    machine.sh("touch /run/deployed; systemctl --no-block restart migrating loading queued")
+    machine.wait_until("ss -Hlx | grep /run/restarted.sock && ! ss -Hltn | grep :821")
+    netdiag.cli("sweep", "fleet", "--once")
+
+    host = netdiag.diagnose(machine)
+    states = {
+        finding["scope"]["program"]: (finding["severity"], finding["evidence"]["state"])
+        for finding in host["findings"]
+        if finding["id"] == "service-down"
+    }
+    assert states.pop("stopped")[0] == "info"
+    assert states == {
+        php: ("critical", "has failed (status 78)"),
+        "migrating": ("info", "is starting"),
+        "loading": ("info", "is starting"),
+        "queued": ("info", "is waiting for another unit to start"),
+    }
+
+
+def test_a_first_diagnosis_names_only_the_units_in_a_crash_loop(machine: Machine, controller: Machine) -> None:
+    netdiag = Netdiag(controller)
+    netdiag.add(machine, gate=True)
+    settings_by_unit = {
+        "mostly-up": ("ExecStart=/bin/sh -c 'sleep 4; exit 3'",),
+        "mostly-down": ("ExecStart=/bin/false", "RestartSec=4"),
+        "periodic": ("ExecStart=/bin/sleep 4",),
+        "recycled": ("ExecStart=/bin/sleep 600", "RuntimeMaxSec=4"),
+        "recovered": ("ExecStart=/bin/sh -c 'echo >>/run/tries; [ $(wc -l </run/tries) -gt 3 ] && exec sleep 600'",),
+    }
+    for name, settings in settings_by_unit.items():
+        install_unit(machine, name, "Restart=always", *settings)
+    machine.sh(f"systemctl start {' '.join(settings_by_unit)}")
+    machine.wait_until("[ $(systemctl show --value -p NRestarts mostly-up) -ge 4 ]")
+    assert machine.sh("systemctl show --value -p NRestarts recovered") == "3"
+
+    host = netdiag.diagnose(machine)
+    exits = {finding["scope"]["program"]: finding["evidence"]["last_exit"] for finding in host["findings"]}
+    assert exits == {"mostly-up": "status 3", "mostly-down": "status 1"}
+    assert (host["undecided"], host["proposals"]) == ([], [])

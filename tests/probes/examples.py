@@ -18,7 +18,7 @@ from bot.core.visit.program import compose_program
 from bot.core.visit.recording import load_recording, replay_recording
 from bot.probes import catalog
 from bot.probes._shared.unit_stop import UnitFailure
-from bot.probes.failing_flows.facts import StoppedService
+from bot.probes.failing_flows.facts import FailingFlowsFacts
 from bot.probes.flow_route import Defect, FlowContainer
 from bot.probes.ipvs.facts import WithdrawnServer
 
@@ -91,7 +91,8 @@ def _read_comparisons() -> Iterator[tuple[str, Facts]]:
     drained_case = yaml.safe_load((PLAYBOOKS / "cases/ipvs/drained-by-a-change.yaml").read_text())
     yield "ipvs.withdrawn[]", WithdrawnServer.model_validate(drained_case["facts"]["ipvs"]["withdrawn"][0])
     traffic = yaml.safe_load((PLAYBOOKS / "cases/traffic/service-stopped.yaml").read_text())["facts"]["failing_flows"]
-    yield "failing_flows.stopped_services[]", StoppedService.model_validate(traffic["stopped_services"][0])
+    traffic |= yaml.safe_load((PLAYBOOKS / "cases/traffic/crash-loops.yaml").read_text())["facts"]["failing_flows"]
+    yield "failing_flows", FailingFlowsFacts(flows=[], listeners=[], transfers=[], **traffic)
     programs = yaml.safe_load((PLAYBOOKS / "cases/programs/fails-for-a-lasting-reason.yaml").read_text())["facts"]
     failure = UnitFailure.model_validate(programs["programs"]["failures"]["nginx"])
     yield from ((path, failure) for path in ("programs.failures[key]", "failing_flows.stopped_services[].failure"))

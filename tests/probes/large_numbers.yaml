@@ -464,3 +464,12 @@
   env: {reasons: name no such host}
   input: "<N>:M 04:25:36 main.go:12: listen mq-1:6379: No such host"
   output: name mq-1 - 6379 no such host
+
+# Exits
+- program: Scheduled restart job
+  env: {unit: a.service}
+  input: "<N>.5 web systemd[1]: a.service: Main process exited, code=exited, status=3/NOTIMPLEMENTED"
+  output: status <N>.5 3
+- program: PODMAN_EXIT_CODE=
+  input: "__REALTIME_TIMESTAMP=<N>000001\nPODMAN_EXIT_CODE=3\n\n__REALTIME_TIMESTAMP=<N+5>000001\n\n"
+  output: "died <N> 3\ndied <N+5> 0"

@@ -52,6 +52,7 @@ PARAMETERS = {
     "sysctl_namespaces": "([0-9]+( |$))*",
     "ipvs_servers": f"((host|[0-9]+) (-t|-u|--sctp-service) {_ENDPOINT_PATTERN} {_ENDPOINT_PATTERN}( |$))*",
     "ipvs_removed_server": f"(host|anywhere) {_IP_PATTERN} ({NUMBER}) (tcp|udp)",
+    "container_ids": "((docker|podman|[1-9][0-9]*) [0-9a-f]+( |$))*",
     "unit_names": r"([A-Za-z0-9:_.@][A-Za-z0-9:_.@\\-]*( |$))*",
 }
 """The parameters that a visit may have. They are typed like the placeholders of a `Command`."""

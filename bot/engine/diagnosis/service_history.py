@@ -12,13 +12,13 @@ from bot.probes import listen_queues, unit_states
 from bot.probes._listings import queues
 from bot.probes._shared.unit_stop import UnitFailure
 from bot.probes.failing_flows import PROBE
-from bot.probes.failing_flows.facts import FailingFlowsFacts, StoppedService
+from bot.probes.failing_flows.facts import FailingFlowsFacts, LoggedLimit, StoppedService
 from bot.probes.failing_flows.services import (
     ServiceMemory,
     has_listener,
     is_running,
     is_socket_activated,
-    judge_service,
+    judge_services,
 )
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.units import UnitsFacts
@@ -36,10 +36,8 @@ async def compare_services(reader: VariantReader, host: Host, snapshot: Snapshot
     memory = ServiceMemory.model_validate(previous.memory[MEMORY_KEY] if previous else {})
     units = snapshot.facts("units")
     sockets: Facts | Unknown | None = snapshot.facts("listen_queues")
-    are_running = not memory.reported and all(
-        isinstance(units, UnitsFacts) and (is_running(name, units) or is_socket_activated(name, units))
-        for name in memory.ports_by_unit
-    )
+    facts = snapshot.facts(PROBE.name)
+    are_running = _are_running(memory, units)
     if not are_running and listen_queues.PROBE.name not in snapshot.outcomes:  # a run of this playbook alone
         sockets = await run_variant(reader, host, listen_queues.PROBE)
     stopped: list[StoppedService] | None = [] if are_running else None
@@ -47,18 +45,18 @@ async def compare_services(reader: VariantReader, host: Host, snapshot: Snapshot
         listeners = [listener for listener in sockets.listeners if listener.netns_label == "host"]
         ports = {listener.port for listener in listeners}
         now = snapshot.taken.timestamp()
-        if comparison.sweep and units.of_pid and memory.needs_owners(ports, now):  # nobody is waiting for a sweep
+        if comparison.sweep and units.of_pid and memory.needs_owners(ports, units, now):  # nobody waits for a sweep
             listing = await run_variant(reader, host, queues.PROBE)
             known_listing = listing if isinstance(listing, queues.QueueListing) else None
-            memory = memory.add_owners(known_listing, listeners[0].netns, units, now)
-        suspects = [name for name in memory.list_missing(ports) if not is_socket_activated(name, units)]
+            memory = memory.add_owners(known_listing, listeners[0].netns if listeners else "", units, now)
+        suspects = [name for name in memory.list_missing(ports, units) if not is_socket_activated(name, units)]
         seconds = now - previous.taken.timestamp() if previous else 0.0
-        stopped = await _read_stopped(reader, host, suspects, memory, seconds) if suspects else []
-        if stopped and any(is_running(service.unit, units) or service.running for service in stopped):
-            stopped = await _omit_listening(reader, host, stopped, units)
+        errors = facts.logged_errors if isinstance(facts, FailingFlowsFacts) else []
+        stopped = await _read_stopped(reader, host, suspects, memory, seconds, errors=errors) if suspects else []
+        if stopped and any(is_running(service.unit, units) or service.running or service.paths for service in stopped):
+            stopped, memory = await _omit_listening(reader, host, stopped, memory, units)
         if stopped is not None:
-            memory = memory.advance(ports, {service.unit: service.confirmed for service in stopped})
-    facts = snapshot.facts(PROBE.name)
+            memory = memory.advance(ports, units, {service.unit: service.confirmed for service in stopped})
     if isinstance(facts, FailingFlowsFacts) and stopped != []:
         facts = facts.model_copy(update={"stopped_services": stopped})
         snapshot = replace(snapshot, outcomes={**snapshot.outcomes, PROBE.name: (facts,)})
@@ -66,22 +64,37 @@ async def compare_services(reader: VariantReader, host: Host, snapshot: Snapshot
     return replace(snapshot, comparison=replace(comparison, memory=stored))
 
 
+def _are_running(memory: ServiceMemory, units: Facts | Unknown) -> bool:
+    if not isinstance(units, UnitsFacts):
+        return not (memory.ports_by_unit or memory.unix_servers)
+    ended = [name for name in memory.ports_by_unit if not is_running(name, units)]
+    ended += memory.list_ended_unix_servers(units)
+    return not memory.reported and all(is_socket_activated(name, units) for name in ended)
+
+
 async def _read_stopped(
-    reader: VariantReader, host: Host, names: list[str], memory: ServiceMemory, seconds: float
+    reader: VariantReader,
+    host: Host,
+    names: list[str],
+    memory: ServiceMemory,
+    seconds: float,
+    *,
+    errors: list[LoggedLimit],
 ) -> list[StoppedService] | None:
     states = await run_variant(reader, host, unit_states.PROBE)
     if not isinstance(states, unit_states.UnitStatesFacts) or states.started_at_boot is None:
         return None
-    services = [service for name in names if (service := judge_service(name, memory, states, seconds))]
+    services = judge_services(names, memory, states, seconds, errors)
     results = {unit.name: unit.result for unit in states.units if unit.name in names}
     failures = await read_failures(partial(reader.run_probe, host), results)
     return [service.model_copy(update={"failure": failures.get(service.unit, UnitFailure())}) for service in services]
 
 
 async def _omit_listening(
-    reader: VariantReader, host: Host, services: list[StoppedService], units: UnitsFacts
-) -> list[StoppedService] | None:
+    reader: VariantReader, host: Host, services: list[StoppedService], memory: ServiceMemory, units: UnitsFacts
+) -> tuple[list[StoppedService] | None, ServiceMemory]:
     listing = await run_variant(reader, host, queues.PROBE)
-    if not isinstance(listing, queues.QueueListing):
-        return None
-    return [service for service in services if not has_listener(service, listing, units)]
+    if not isinstance(listing, queues.QueueListing) or (listing.notes and any(service.paths for service in services)):
+        return None, memory
+    stopped = [service for service in services if not has_listener(service, listing, units)]
+    return stopped, memory.add_unix_servers(listing, units)

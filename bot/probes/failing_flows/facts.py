@@ -309,7 +309,7 @@ class LimitedTransfer(DerivedFacts):
         return format_endpoint(self.peer, self.port)
 
 
-class StoppedService(Facts):
+class StoppedService(DerivedFacts):
     """A service that earlier visits saw listening. It starts at boot, but has no listener now."""
 
     unit: str
@@ -317,15 +317,48 @@ class StoppedService(Facts):
     program: str
     """That name without ".service"."""
     ports: list[int]
-    """The TCP ports that it had, the lowest first."""
+    """The TCP ports that it had, the lowest first. Empty if it had only Unix sockets."""
     state: str
-    """Completes a sentence about it: "was stopped", "has failed (signal 9)", "is not running"."""
+    """Completes a sentence about it: "was stopped", "has failed (signal 9)", "is starting"."""
     confirmed: bool
-    """Whether it has been down for two minutes, or since the previous visit. Otherwise this may be a deploy."""
+    """Whether it has been down for too long for a deploy or a start."""
     running: bool = False
-    """Whether it was started again, but has not opened a port."""
+    """Whether it is starting or was started again, but has no listener."""
     failure: UnitFailure = UnitFailure()
     """The reason that it logged."""
+    paths: list[str] = Field(default_factory=list)
+    """The paths of its Unix sockets, if it had no TCP port."""
+    starting: bool = False
+    """Whether systemd has not finished starting it."""
+
+    @computed_field
+    @property
+    def listener(self) -> str:
+        """The first of its ports or paths, such as ":80" or "/run/php/php-fpm.sock"."""
+        return f":{self.ports[0]}" if self.ports else "".join(self.paths[:1])
+
+
+class CrashLoop(Facts):
+    """A service or container that keeps failing, and being restarted automatically."""
+
+    name: str
+    """The unit's name, or the container's label."""
+    restarts: int
+    """Automatic restarts since it was last started manually."""
+    crashes: int
+    """Consecutive runs that are known to have failed in the last 30 minutes."""
+    seconds: Seconds[int]
+    """Time since the first of those failures."""
+    last_exit: str
+    """How the last run failed, such as "status 1", "signal 9" or "watchdog"."""
+    program: str = ""
+    """The unit's name without ".service"; empty for a container."""
+    container: str = ""
+    """The name that the engine's commands take; empty for a unit."""
+    engine: str = ""
+    """"docker" or "podman"; empty for a unit."""
+    user: str = ""
+    """The user who runs a rootless container; otherwise empty."""
 
 
 class FailingFlowsFacts(PartialFacts, DerivedFacts):
@@ -372,6 +405,15 @@ class FailingFlowsFacts(PartialFacts, DerivedFacts):
     """Whether `log_gaps` has a timeout, so that any log may have been missed."""
     recent_errors: Annotated[list[LoggedError] | None, NULL_MEANS_ABSENT] = None
     """Every distinct error, as in `recent_logs`; null if the logs were not searched for them."""
+    crash_loops: list[CrashLoop] | None = Field(default_factory=list)
+    """Services and containers that keep crashing. Null if there is none, but the exits of one that was restarted
+    recently could not be read."""
+
+    @computed_field
+    @property
+    def down_units(self) -> list[str]:
+        """The units in `stopped_services` that are confirmed to be down."""
+        return [service.unit for service in self.stopped_services or () if service.confirmed]
 
     @computed_field
     @property

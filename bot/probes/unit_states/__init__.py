@@ -13,6 +13,7 @@ from bot.probes.units import GATHER, UnitsFacts
 from bot.probes.units import PROBE as UNITS_PROBE
 
 STALE_PID_FILE = "stale pid file"
+_START_STEPS = ("condition", "start-pre", "start", "start-post")
 _KILLED_CODES = ("2", "3")
 """CLD_KILLED and CLD_DUMPED, with which ExecMainStatus is a signal."""
 
@@ -38,6 +39,12 @@ class UnitState(StoppableUnit):
     """Its `Type=`, such as "oneshot" or "notify"."""
     seconds_ago: Seconds[float | None] = None
     """Time since its state last changed; null if it has not."""
+    has_job: bool = False
+    """Whether systemd has a job for it. An inactive unit is then waiting for others before it starts."""
+
+    def is_starting(self) -> bool:
+        """A unit that is waiting for an automatic restart is "activating" too, but does not count."""
+        return self.detail in _START_STEPS or (self.has_job and self.state == "inactive")
 
 
 class UnitStatesFacts(PartialFacts):
@@ -94,6 +101,7 @@ def _build_unit(values: Mapping[str, str], uptime: float) -> UnitState:
         enabled=values.get("UnitFileState") == "enabled",
         service_type=values.get("Type", ""),
         seconds_ago=round(max(uptime - changed_at, 0.0), 1) if changed_at else None,
+        has_job=values.get("Job", "") not in ("", "0"),
         **read_stop(values),
     )
 

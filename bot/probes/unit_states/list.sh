@@ -5,7 +5,7 @@
 
 if [ -d /run/systemd/system ]; then
   systemctl --no-pager --all show '*.service' '*.socket' -p Id -p LoadState -p ActiveState -p SubState -p Result \
-    -p NRestarts -p Type -p StateChangeTimestampMonotonic -p Names -p "$STOP_PROPERTIES" || exit
+    -p NRestarts -p Type -p StateChangeTimestampMonotonic -p Names -p Job -p "$STOP_PROPERTIES" || exit
   # systemd unloads a stopped unit that nothing refers to. `systemctl list-unit-files` would take much longer.
   printf '\nUnitFiles='
   for file in /etc/systemd/system/* /usr/local/lib/systemd/system/* /usr/lib/systemd/system/* /lib/systemd/system/* \

@@ -49,6 +49,8 @@ class Unit(Facts):
     restarts: int | None = None
     """Automatic restarts (NRestarts), also after a clean exit; null if not reported, as before systemd 235. A manual
     start or restart, `systemctl reset-failed` and a reboot reset it."""
+    starting: bool = False
+    """Whether systemd is starting it, or waiting to restart it (ActiveState is "activating")."""
 
 
 class SocketUnit(Facts):
@@ -176,6 +178,7 @@ def _parse_unit(block: str) -> Unit | SocketUnit | None:
         kills_children=values.get("KillMode") not in ("process", "none"),
         starts_unchecked=values.get("Type") in ("simple", "exec", "idle"),
         stopping=values.get("ActiveState") == "deactivating",
+        starting=values.get("ActiveState") == "activating",
         restarts=parse_number(values["NRestarts"]) if values.get("NRestarts") else None,
     )
 

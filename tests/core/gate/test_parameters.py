@@ -19,6 +19,7 @@ from bot.engine.show.topic import Selection
 from bot.engine.show.topics import TOPICS
 from bot.probes import (
     answered_clients,
+    crashes,
     expected_paths,
     flow_attempts,
     flow_capture,
@@ -36,6 +37,7 @@ from bot.probes._listings import sysctls
 from bot.probes._private import tail as private_tail
 from bot.probes._private.targets import Target, with_targets
 from bot.probes._shared import rp_filter_senders
+from bot.probes.container_engine.facts import Container
 from bot.settings import Settings
 from tests.fakes.gate import GateHost
 from tests.shells import EACH_SYSTEM
@@ -99,6 +101,10 @@ def list_probes() -> Iterator[Probe]:
     yield rp_filter_senders.watch_namespace("4026531840")
     yield from extend_timeouts([flow_route.PROBE], 10)
     yield unit_failures.build_failures_probe(["a@b\\x2d:1.service", "nginx", "-H", "a b", "*", "../x"])
+    yield crashes.build_crashes_probe(["a@b\\x2d:1.service", "a b", "*"], [])
+    yield crashes.build_crashes_probe(
+        [], [Container(engine="podman", uid=uid, id="a" * 64, name="a", label="a") for uid in (0, 4_000_000_000)]
+    )
     yield unit_details.build_units_probe([])
     yield unit_details.build_units_probe(["a@b\\x2d:1.service", "nginx", "-H", "a b", "*", "../x"])
 
@@ -133,6 +139,8 @@ def test_every_probe_parameter_and_its_source_module_are_covered_by_tests() -> N
         "client_traffic",
         "program",
         "unit_failures",
+        "crashes",
+        "answered_clients",
         "flow",
         "expected_paths",
         "flow_attempts",

@@ -34,4 +34,4 @@ facts:
     {name: systemd-journald.socket, listens: [/run/systemd/journal/stdout], service: systemd-journald.service, backlog: 2147483647, started: 660774740}
   sockets.echo.socket: {name: echo.socket, listens: ["[::]:7"], service: "", backlog: 128, started: 5120344}
   units:
-    redis-server.service: {name: redis-server.service, active: true, main_pid: 83, invocation: "", started: 661774740, can_reload: false, refuses_restart: false, kills_children: true, starts_unchecked: false, stopping: false, restarts: null}
+    redis-server.service: {name: redis-server.service, active: true, main_pid: 83, invocation: "", started: 661774740, can_reload: false, refuses_restart: false, kills_children: true, starts_unchecked: false, stopping: false, restarts: null, starting: false}

@@ -20,6 +20,6 @@ text: |+
   /proc/2000/cgroup:1:name=systemd:/system.slice/containerd.service/kubepods-burstable-podff49d0be_16b7_4a49_bb9e_8ec1f1f4e27f.slice:cri-containerd:0f99ad5f45163ed14ab8eaf92ed34bb4a631d007f8755a7d79be614bcb0df0ef
 facts:
   manager: systemd
-  units.nginx.service: {name: nginx.service, active: true, main_pid: 812, invocation: 7a7c1cdd2a0a4e1c8c5c1a7ddc7cb0b1, started: 0, can_reload: null, refuses_restart: false, kills_children: true, starts_unchecked: false, stopping: false, restarts: 3}
-  units.keepalived.service: {name: keepalived.service, active: false, main_pid: 0, invocation: "", started: 0, can_reload: null, refuses_restart: false, kills_children: true, starts_unchecked: false, stopping: false, restarts: null}
+  units.nginx.service: {name: nginx.service, active: true, main_pid: 812, invocation: 7a7c1cdd2a0a4e1c8c5c1a7ddc7cb0b1, started: 0, can_reload: null, refuses_restart: false, kills_children: true, starts_unchecked: false, stopping: false, restarts: 3, starting: false}
+  units.keepalived.service: {name: keepalived.service, active: false, main_pid: 0, invocation: "", started: 0, can_reload: null, refuses_restart: false, kills_children: true, starts_unchecked: false, stopping: false, restarts: null, starting: false}
   of_pid: {"812": nginx.service, "813": nginx.service, "901": getty@tty1.service}

@@ -15,7 +15,7 @@ text: |+
   950 1 80
 facts:
   manager: sysv
-  units.nginx: {name: nginx, active: true, main_pid: 812, invocation: "812:50", started: 0, can_reload: null, refuses_restart: false, kills_children: true, starts_unchecked: false, stopping: false, restarts: null}
-  units.haproxy: {name: haproxy, active: false, main_pid: 0, invocation: "", started: 0, can_reload: null, refuses_restart: false, kills_children: true, starts_unchecked: false, stopping: false, restarts: null}
+  units.nginx: {name: nginx, active: true, main_pid: 812, invocation: "812:50", started: 0, can_reload: null, refuses_restart: false, kills_children: true, starts_unchecked: false, stopping: false, restarts: null, starting: false}
+  units.haproxy: {name: haproxy, active: false, main_pid: 0, invocation: "", started: 0, can_reload: null, refuses_restart: false, kills_children: true, starts_unchecked: false, stopping: false, restarts: null, starting: false}
   units.odd: absent
   of_pid: {"300": ssh, "812": nginx, "813": nginx, "814": nginx, "900": ssh}
