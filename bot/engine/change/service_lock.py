@@ -51,7 +51,8 @@ async def acquire_lock(context: ChangeContext, record: ChangeRecord) -> LockEntr
 
 
 async def _judge_entries(context: ChangeContext, change: Change) -> Judgments:
-    values = [await context.store.get_value(*_key(workload)) for workload in change.plan.workloads]
+    services = map(identify_service, change.plan.workloads)
+    values = [await context.store.get_value(value_kinds.SERVICE_LOCK, service) for service in services]
     return {
         entry: judge_entry(entry, await context.store.get(entry.change), context.clock.now())
         for entry in _list_entries(values)
