@@ -156,7 +156,8 @@ class App:
         return await AuditLog(self.store, self.policy, self.clock).export(first_seq)
 
     async def read_status(self) -> Sequence[tuple[str, str]]:
-        pending_count = len(await self.store.list(states=[ChangeState.PENDING]))
+        pending = await self.store.list(states=[ChangeState.PENDING])
+        pending_count = sum(not record.is_combined_rollout for record in pending)
         errors = "; ".join(filter(None, (self.store.unsigned_reason, self.change_service.error_summary)))
         workers = await self.readers.list_names()
         changes_summary = f"{pending_count} waiting for approval"

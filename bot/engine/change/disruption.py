@@ -14,7 +14,7 @@ from bot.engine.change.covered import find_canary
 from bot.engine.change.replicas import survey_replicas
 from bot.engine.change.service_lock import acquire_lock, list_interruptions
 
-LOCK_POLLS = 1
+LOCK_POLLS = 2
 OUTAGE_POLLS = 5
 """Multiples of the poll interval between two attempts. Looking at an outage takes visits."""
 

@@ -375,6 +375,7 @@ def _proposal_of_change(change: Change, *, approval: str = "", refused: str | No
     plan = change.plan
     plans = [step.plan for step in list_steps(change)]
     is_single_step = not wording.format_step(change)
+    warning = change.service.warning if change.service else ""
     next_step_text = ""
     if change.then:
         next_step_text = wording.describe_next_step(change.then.title or change.then.action, change.then.say)
@@ -398,7 +399,7 @@ def _proposal_of_change(change: Change, *, approval: str = "", refused: str | No
         steps=0 if is_single_step else change.steps,
         following=tuple(follow_up.title or follow_up.action for follow_up in list_expected_steps(change.then)),
         impact=wording.describe_impact(change),
-        notes=wording.describe_notes(change),
+        notes=wording.join_sentences(f"Warning: {warning}" if warning else "", wording.describe_notes(change)),
         not_fixed=plans[-1].not_fixed,
         keep=wording.describe_persistence(change),
         next_step=next_step_text,

@@ -148,6 +148,12 @@ async def test_the_card_warns_of_the_last_replica_and_the_change_still_runs(flee
     assert (await fleet.run_to_end(record)).state is ChangeState.DONE
 
 
+async def test_a_report_has_the_warning_too(fleet):
+    fleet.before |= {SECOND: STOPPED, THIRD: STOPPED}
+    (report,) = await fleet.diagnose(FIRST)
+    assert LAST in report.proposals[0].notes
+
+
 @pytest.mark.parametrize(("others", "runs"), [(STOPPED, False), (UNREACHABLE, True)])
 async def test_a_change_waits_if_it_has_become_the_last_replica(fleet, others, *, runs):
     record = await fleet.request(FIRST)
