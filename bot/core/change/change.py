@@ -250,6 +250,7 @@ class CheckResult(FrozenModel):
 class ServiceReview(FrozenModel):
     """What netdiag found, when it proposed a change, about the service that the change interrupts."""
 
+    at: str
     checks: tuple[CheckResult, ...] = ()
     """The checks that will verify its answers, with their results at that time."""
     unverified: str = ""

@@ -64,11 +64,11 @@ async def _find_outage_wait(context: ChangeContext, host: Host, change: Change) 
     recent = [item for item in await list_interruptions(context, change) if item.entry.host not in earlier_hosts]
     # The approver of a card that warned of the last replica has accepted the outage.
     counts_on_others = bool(earlier_hosts) or bool(change.service and change.service.has_serving_replica)
-    if not (recent or counts_on_others):
-        return None
     workload = change.plan.workloads[0]
-    required = [*earlier_hosts[-1:], *(item.entry.host for item in recent)]
-    survey = await survey_replicas(context, host, workload, required)
+    if workload.kind == "process" or not (recent or counts_on_others):  # a terminated process is meant to stay down
+        return None
+    recent_hosts = [item.entry.host for item in recent]
+    survey = await survey_replicas(context, host, workload, required=recent_hosts, rollout=rollout_hosts)
     if survey.is_own_down:
         return None
     outages = survey.list_outages()

@@ -26,16 +26,16 @@ async def survey_replicas(
     context: ChangeContext,
     host: Host,
     workload: Workload,
-    required: Sequence[str] = (),
     *,
+    required: Sequence[str] = (),
+    rollout: Sequence[str] = (),
     own_answers: Answers | None = None,
 ) -> ReplicaSurvey:
-    """The hosts in `required` are always read, and count as replicas even without a common group or role."""
+    """The hosts in `required` are always read. Those of the `rollout` need no common group or role."""
     hosts = context.inventory.hosts
-    candidates = {name: hosts[name] for name in required if name in hosts and name != host.name}
-    first_count = max(len(candidates), FIRST_BATCH_SIZE)
-    candidates |= {other.name: other for other in list_possible_replicas(context.inventory, host)}
-    others = list(candidates.values())
+    names = (*required, *rollout, *(other.name for other in list_possible_replicas(context.inventory, host)))
+    others = [hosts[name] for name in dict.fromkeys(names) if name in hosts and name != host.name]
+    first_count = max(len(required), FIRST_BATCH_SIZE)
     deadline = asyncio.get_running_loop().time() + MAX_SECONDS
     survey = ReplicaSurvey(None)
 

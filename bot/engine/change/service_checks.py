@@ -81,8 +81,8 @@ async def run_service_checks(
 
 
 async def store_checks(context: ChangeContext, host: Host, change: Change, states: States) -> None:
-    is_recent = context.clock.now() - parse_timestamp(change.created) < MAX_CARD_AGE
-    on_card = change.service.checks if change.service and is_recent else ()
+    review = change.service
+    on_card = review.checks if review and context.clock.now() - parse_timestamp(review.at) < MAX_CARD_AGE else ()
     passed = [check for check in on_card if check.kind == "http" and check.passes and check.workload in states]
     results = await run_service_checks(context, host, states, passed, answers={check.name: check for check in passed})
     before = ChecksBefore(

@@ -8,6 +8,7 @@ from bot.core.change.replicas import list_possible_replicas
 from bot.core.change.sequence import list_steps, list_workloads
 from bot.core.change.service_checks import name_check_for
 from bot.core.hosts.host import Host, HostFailure
+from bot.core.timestamps import format_timestamp
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.replicas import survey_replicas
@@ -18,6 +19,7 @@ from bot.probes.http import HttpFacts
 
 async def review_service(context: ChangeContext, host: Host, change: Change, snapshot: Snapshot) -> ServiceReview:
     """`snapshot` is the one that the change was planned from. The HTTP checks in it are not repeated."""
+    at = format_timestamp(context.clock.now())
     workloads = list_workloads(list_steps(change))
     readings = await read_workloads(context, host, workloads)
     items = () if isinstance(readings, HostFailure) else readings.items()
@@ -29,10 +31,11 @@ async def review_service(context: ChangeContext, host: Host, change: Change, sna
     unverified = "" if checks else _explain_missing_check(workloads[0], states.get(workloads[0]), results)
     # A request may be for a rollout, whose order depends on the survey even without a common group or role.
     if change.is_proposed_fix and not list_possible_replicas(context.inventory, host):
-        return ServiceReview(checks=checks, unverified=unverified)
+        return ServiceReview(at=at, checks=checks, unverified=unverified)
     own_answers = {check.name: check for check in checks if check.kind == "http"}
     survey = await survey_replicas(context, host, workloads[0], own_answers=own_answers)
     return ServiceReview(
+        at=at,
         checks=checks,
         unverified=unverified,
         is_down=survey.is_own_down,

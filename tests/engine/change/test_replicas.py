@@ -189,3 +189,20 @@ async def test_a_rollout_leaves_the_last_replica_if_the_others_have_not_recovere
     fleet.after = dict.fromkeys(REPLICAS, BROKEN)
     canary = await fleet.run_to_end(await fleet.request("web"))
     assert (fleet.restarted, f"{FIRST} is the last replica" in canary.stopped) == ([SECOND, THIRD], True)
+
+
+async def test_a_rollout_counts_on_its_later_hosts_without_a_common_group(fleet):
+    for name in REPLICAS:
+        set_host(fleet, name, groups=())
+    fleet.before[FIRST] = fleet.after[FIRST] = BROKEN
+    await fleet.run_to_end(await fleet.request("all"))
+    assert fleet.restarted == list(REPLICAS)
+
+
+async def test_a_process_can_be_terminated_on_every_host(fleet):
+    fleet.plan_fields = {
+        name: {"workloads": (Workload(kind="process", name="shop", place="host"),)} for name in REPLICAS
+    }
+    fleet.after = dict.fromkeys(REPLICAS, STOPPED)
+    canary = await fleet.run_to_end(await fleet.request("web"))
+    assert (fleet.restarted, canary.stopped) == (list(REPLICAS), "")
