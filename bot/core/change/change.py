@@ -215,6 +215,10 @@ class LaterStep(FrozenModel):
     """Whether it activates the earlier steps, as a reload does. It runs again after they are rolled back."""
 
 
+CheckRelation = Literal["own", "proxy", "unknown"]
+"""Whether a check is known to reach its workload, reaches a local proxy that may forward it, or could not be traced."""
+
+
 class CheckResult(FrozenModel):
     """One result of a check of `workload`."""
 
@@ -222,6 +226,7 @@ class CheckResult(FrozenModel):
     kind: Literal["http", "health"]
     name: str
     """The name under `expect.http`, or of the workload for a health check."""
+    relation: CheckRelation = "own"
     problem: str = ""
     """Why it failed, such as "status 500"."""
     status: int = 0
@@ -234,6 +239,11 @@ class CheckResult(FrozenModel):
         return f"HTTP check {self.name}" if self.kind == "http" else f"health check of {self.name}"
 
     @property
+    def failure(self) -> str:
+        """Completes a sentence about the workload."""
+        return f"is failing the {self.label}" if self.kind == "http" else "is failing its health check"
+
+    @property
     def passes(self) -> bool:
         return not (self.problem or self.unread)
 
@@ -241,6 +251,11 @@ class CheckResult(FrozenModel):
     def shows_outage(self) -> bool:
         """No answer, or a server error. With any other wrong answer, the check itself may be at fault."""
         return bool(self.problem) and not 0 < self.status < HTTPStatus.INTERNAL_SERVER_ERROR
+
+    @property
+    def is_informative(self) -> bool:
+        """False if it cannot be run, or may be declared wrongly."""
+        return self.passes or self.shows_outage
 
     @property
     def answer(self) -> str:

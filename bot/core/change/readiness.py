@@ -106,6 +106,8 @@ class WorkloadState:
     """The worst verdict of its containers' health checks."""
     published_ports: frozenset[int] = frozenset()
     """The host's TCP ports that lead to its containers."""
+    proxy_ports: frozenset[int] = frozenset()
+    """The host's TCP ports on which another service is a reverse proxy."""
 
 
 def list_missing_listeners(baseline: Baseline, state: WorkloadState) -> list[Listener]:

@@ -47,7 +47,7 @@ class Replica:
 
     @property
     def name(self) -> str:
-        return f"{self.workload.place} on {self.host}" if self.workload.kind == "pod" else self.host
+        return f"{self.workload} on {self.host}"
 
     def explain_outage(self, replicas: Sequence["Replica"]) -> str | None:
         """Why it is not serving, or None. All `replicas` together show what a working one offers."""
@@ -60,7 +60,7 @@ class Replica:
             return "is not accepting clients"
         passing = {check.label for replica in replicas for check in replica.checks if check.passes}
         failures = (check for check in self.checks if check.shows_outage or (check.problem and check.label in passing))
-        return next((f"is failing the {check.label}" for check in failures), None)
+        return next((check.failure for check in failures), None)
 
 
 @dataclass(slots=True)
@@ -81,8 +81,8 @@ class ReplicaSurvey:
 
     @property
     def is_last(self) -> bool:
-        """Whether no other replica is known to be serving, and none that could not be read might be."""
-        return not (self.is_own_down or self.list_serving() or self.unread)
+        """Whether no other replica is known to be serving. Hosts that cannot be read are no reason on their own."""
+        return not (self.is_own_down or self.list_serving()) and bool(self.list_outages() or not self.unread)
 
     def explain_outage(self, replica: Replica) -> str | None:
         return replica.explain_outage([*filter(None, [self.own]), *self.others])
@@ -91,24 +91,26 @@ class ReplicaSurvey:
         return [replica.host for replica in self.others if self.explain_outage(replica) is None]
 
     def list_outages(self) -> Mapping[str, str]:
-        """By host: "web-1 is not running"."""
+        """By host: "shop.service on web-1 is not running"."""
         reasons = ((replica, self.explain_outage(replica)) for replica in self.others)
         return {replica.host: f"{replica.name} {reason}" for replica, reason in reasons if reason}
 
-    def describe_outages(self) -> str:
+    def _describe_outages(self) -> str:
         return format_first_reasons(list(self.list_outages().values()), MAX_NAMED_REPLICAS)
 
-    def write_warning(self) -> str:
-        """For the card. Empty if the change takes no capacity away, or another replica is known to take over."""
+    def _describe_unread(self) -> str:
+        return f"{format_first_names(list(self.unread), MAX_NAMED_REPLICAS)} could not be read" if self.unread else ""
+
+    def write_warning(self, subject: str = "this") -> str:
+        """Empty if the change takes no capacity away, or another replica is known to take over."""
         if self.is_own_down:
             return ""
-        unread = format_first_names(list(self.unread), MAX_NAMED_REPLICAS)
         if self.list_serving():
-            return f"{unread} could not be read" if unread else ""
-        doubts = [self.describe_outages(), f"{unread} could not be read" if unread else ""]
+            return self._describe_unread()
+        doubts = [self._describe_outages(), self._describe_unread()]
         if self.skipped:
             doubts.append(f"netdiag did not read {format_count(self.skipped, 'more host')}")
         if not any(doubts):
             return ""
         verb = "may be" if self.unread or self.skipped or self.own is None else "is"
-        return f"this {verb} the last replica that is serving: {'; '.join(filter(None, doubts))}"
+        return f"{subject} {verb} the last replica that is serving: {'; '.join(filter(None, doubts))}"

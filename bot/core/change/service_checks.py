@@ -6,7 +6,7 @@ A check that passed before must pass again. One that was failing cannot make the
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from bot.core.change.change import CheckResult, Workload
+from bot.core.change.change import CheckRelation, CheckResult, Workload
 from bot.core.change.readiness import WILDCARDS, WorkloadState
 from bot.core.frozen_model import FrozenModel
 from bot.core.hosts.endpoint import parse_address
@@ -41,23 +41,34 @@ class CheckComparison:
 
     def find_warm_up(self) -> CheckResult | None:
         """A check that was failing, and may be about to pass because its answer has changed."""
-        return next((result for result in self.results if result.shows_outage and not self._is_unchanged(result)), None)
+        return next((result for result in self._own if result.shows_outage and not self._is_unchanged(result)), None)
 
-    def list_still_failing(self) -> list[CheckResult]:
-        """The failures that rule out "fixed". A check that gets the same 404 as before says nothing about the fix."""
-        failures = (result for result in self.results if result.problem)
-        return [result for result in failures if result.shows_outage or not self._is_unchanged(result)]
+    def explain_doubt(self) -> str | None:
+        """Why the checks rule out "fixed". One that gets the same 404 as before says nothing about the fix."""
+        for result in self._own:
+            if result.unread:
+                return f"the {result.label} could not be run: {result.unread}"
+            if result.shows_outage or (result.problem and not self._is_unchanged(result)):
+                return f"the {result.label} is still failing"
+        return None
+
+    def shows_answer(self) -> bool:
+        return any(result.passes for result in self._own)
 
     def shows_cure(self) -> bool:
-        return any(result.passes and self._was_failing(result) for result in self.results)
+        return any(result.passes and self._was_failing(result) for result in self._own)
 
     def list_measures(self) -> tuple[tuple[str, str], ...]:
         """For the result: ("HTTP check shop", "connection refused → status 200")."""
-        return tuple(
-            (result.label[0].upper() + result.label[1:], self._describe(result))
-            for result in self.results
-            if not result.unread
-        )
+        results = [result for result in self.results if not result.unread]
+        measures = tuple((result.label[0].upper() + result.label[1:], self._describe(result)) for result in results)
+        is_checked = any(result.is_informative or not self._is_unchanged(result) for result in results)
+        return measures if is_checked else (*measures, ("Responses", "not checked"))
+
+    @property
+    def _own(self) -> list[CheckResult]:
+        """Any other check can only show that the change has broken something."""
+        return [result for result in self.results if result.relation == "own"]
 
     def _describe(self, result: CheckResult) -> str:
         earlier = self.before.find(result)
@@ -92,7 +103,16 @@ def name_check_for(workload: Workload) -> str:
     return workload.name.removesuffix(".service")
 
 
-def is_check_of(name: str, target: CheckTarget, workload: Workload, state: WorkloadState) -> bool:
+def relate_check(name: str, target: CheckTarget, workload: Workload, state: WorkloadState) -> CheckRelation | None:
+    """None for the check of another service."""
+    if _is_check_of(name, target, workload, state):
+        return "own"
+    # A service that only its own host can reach gets its clients from a proxy there.
+    is_local = bool(state.listeners) and all(item.is_loopback or item.protocol == "unix" for item in state.listeners)
+    return "proxy" if is_local and target.namespace == HOST_NAMESPACE and target.port in state.proxy_ports else None
+
+
+def _is_check_of(name: str, target: CheckTarget, workload: Workload, state: WorkloadState) -> bool:
     if name in (workload.name, name_check_for(workload)):
         return True
     if target.namespace == HOST_NAMESPACE and target.port in state.published_ports:

@@ -28,10 +28,11 @@ from bot.engine.change.baseline import store_baselines
 from bot.engine.change.client_traffic import store_old_sockets
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.disruption import find_replica_wait, reserve_service
+from bot.engine.change.earlier_hosts import find_earlier_outage
 from bot.engine.change.need import check_need
-from bot.engine.change.readiness import explain_known_outage
+from bot.engine.change.readiness import ReadinessWatch
 from bot.engine.change.replan import find_new_objection
-from bot.engine.change.rollout import find_earlier_outage
+from bot.engine.change.sender import send_heartbeats
 from bot.engine.ports.hosts import SLOW_LOGIN_SECONDS, ProgramOutput
 from bot.engine.ports.store import StoreUnavailable
 
@@ -116,8 +117,15 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
     abort_outcome = obstacle or await _check_kill_switch(context)
     if abort_outcome:
         return await store_outcome(context, intent_result, abort_outcome)
+    async with send_heartbeats(context, change):
+        outcome = await _run_on_host(context, intent_result, host)
+    return await store_outcome(context, intent_result, outcome)
+
+
+async def _run_on_host(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeOutcome:
+    change = record.change
     nonce = context.clock.token()
-    started = parse_timestamp(intent_result.intent_at or "")
+    started = parse_timestamp(record.intent_at or "")
     if host.uses_gate:
         program = format_change_request("apply", change, context.actions, nonce, int(started.timestamp()))
     else:
@@ -136,9 +144,9 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
         outcome = outcome_of_answer(answer, change)
     if outcome.state is ChangeState.FAILED:
         with suppress(StoreUnavailable):  # `store_outcome` keeps the outcome until the store is back
-            if outage := await explain_known_outage(context, host, [change]):
+            if outage := await (await ReadinessWatch.of(context, host, [change])).explain_known_outage():
                 outcome = replace(outcome, reason=f"the service is down: {outage}; {outcome.reason}")
-    return await store_outcome(context, intent_result, outcome)
+    return outcome
 
 
 def _explain_slow_start(answer: host_response.HostResponse, duration: timedelta) -> host_response.HostResponse:

@@ -3,7 +3,7 @@
 1. The services that it restarted or reloaded must be ready, and pass the checks that they passed before. Otherwise they
    are down.
 2. Its finding must be gone, or its path must work.
-3. A client must have been served, or a check must have recovered. Otherwise the change is only "applied".
+3. A client must have been served, or a check must show the same. Otherwise the change is only "applied".
 4. In the recheck, the services must not have restarted since.
 """
 
@@ -50,7 +50,6 @@ MIN_WAIT_SECONDS = 10.0
 EVIDENCE_RETENTION = timedelta(days=30)
 """The minimum retention of the data needed for verification (`bot.engine.ports.value_kinds`)."""
 
-_UNCHECKED = ("Responses", "not checked")
 _UNCONFIRMED = "Recovery is unconfirmed"
 _EFFECT_BY_PATH_STATUS = {PathStatus.OK: Effect.RESOLVED, PathStatus.UNKNOWN: Effect.UNKNOWN}
 
@@ -117,9 +116,9 @@ class Assessment:
         await watch.refresh_checks()
         if watch.find_regression() and (problem := await self._wait(watch)):
             return self._describe_problem(problem)
-        measures = watch.checks.list_measures() or (_UNCHECKED,)
-        if state.effect is Effect.RESOLVED and watch.checks.list_still_failing():
-            note = join_sentences(f"{_UNCONFIRMED}, because a check is still failing", join_measures(measures))
+        measures = watch.checks.list_measures()
+        if state.effect is Effect.RESOLVED and (doubt := watch.checks.explain_doubt()):
+            note = join_sentences(f"{_UNCONFIRMED}: {doubt}", join_measures(measures))
             return replace(state, effect=Effect.NOT_MEASURED, note=note, measures=())
         note = join_sentences(state.note, join_measures(measures))
         if state.effect is Effect.NOT_MEASURED:
@@ -235,7 +234,8 @@ class Assessment:
             await asyncio.sleep(self.context.poll_interval)
 
     async def _require_clients(self, state: SymptomState, reader: SymptomReader, watch: ReadinessWatch) -> SymptomState:
-        if watch.checks.shows_cure():
+        # A finding that needs traffic to appear is not disproved by one request.
+        if watch.checks.shows_cure() or (watch.checks.shows_answer() and reader.check.traffic is None):
             return state
         doubt = state.doubt
         is_about_server = bool(watch.listeners) and "process" in reader.scope

@@ -75,12 +75,11 @@ async def _find_outage_wait(context: ChangeContext, host: Host, change: Change) 
     for item in recent:
         if outage := outages.get(item.entry.host):
             deadline = format_timestamp(item.watched_until)
-            reason = f"waiting until {deadline} for {workload} on {item.entry.host}: since its change, {outage}"
+            reason = f"waiting until {deadline}, because {outage} after its change"
             return ReplicaWait(reason, OUTAGE_POLLS * context.poll_interval)
     if not (counts_on_others and survey.is_last):
         return None
-    details = f" ({survey.describe_outages()})" if outages else ""
-    reason = f"{host.name} is the last replica of {workload} that is serving{details}"
+    reason = survey.write_warning(host.name) or f"{host.name} is the only host that still has {workload}"
     if earlier_hosts:
         return ReplicaWait(reason, stops_rollout=True)
-    return ReplicaWait(f"waiting for another replica: {reason}. To run it anyway, deny it and request it again")
+    return ReplicaWait(f"waiting for another replica, because {reason}. To run it anyway, deny it and request it again")

@@ -12,6 +12,7 @@ from bot.core.people import actor_of_key
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.assessment import Assessment, list_applied_steps
 from bot.engine.change.context import ChangeContext
+from bot.engine.change.earlier_hosts import review_finished_rollout
 from bot.engine.change.propose import ProposalRequest, offer_of_follow_up, propose_change
 from bot.engine.change.symptom import SymptomState
 from bot.engine.ports import value_kinds
@@ -44,6 +45,7 @@ async def verify_effect(context: ChangeContext, record: ChangeRecord, *, abort_r
     if not await _claim_effect_check(context, change.id, CHECK_LEASE_SECONDS + assessment.ready_timeout):
         return record
     symptom = await assessment.run()
+    await review_finished_rollout(context, change)
     if change.reverts is not None and symptom.effect is not Effect.DOWN:
         symptom = SymptomState(Effect.NOT_CHECKED, f"change {change.reverts} was rolled back")
     elif abort_reason and change.finding and symptom.effect is Effect.NOT_MEASURED:

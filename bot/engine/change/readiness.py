@@ -53,7 +53,7 @@ class NotReady:
             return cls(result.workload, f"the {result.label} could not be run: {result.unread}", is_unread=True)
         if result.problem == HEALTH_PENDING:
             return cls(result.workload, f"the {result.label} has {HEALTH_PENDING}", is_unread=True)
-        return cls(result.workload, f"is failing the {result.label}: {result.problem}", is_listening=True)
+        return cls(result.workload, f"{result.failure}: {result.problem}", is_listening=True)
 
     def __str__(self) -> str:
         if self.is_unread:
@@ -159,6 +159,15 @@ class ReadinessWatch:
                 return NotReady(workload, reason)
         return None
 
+    async def explain_known_outage(self) -> str | None:
+        """From one reading: "shop.service is not running". None if the services are up, or were not read."""
+        self.baselines = {workload: item for workload, item in self.baselines.items() if workload.kind != "process"}
+        outage = await self.find_outage()
+        if outage is None:
+            await self.run_checks()
+            outage = self.find_regression()
+        return str(outage) if outage and not outage.is_unread else None
+
     def list_serving(self) -> list[Listener]:
         """The listeners that have served a client since the workloads became ready."""
         return [listener for readings in self._readings.values() for listener in list_serving_listeners(*readings)]
@@ -217,14 +226,3 @@ class ReadinessWatch:
             return False
         details = await read_unit_details(self.context, self.host, workload.name)
         return details is not None and details.state == "failed"
-
-
-async def explain_known_outage(context: ChangeContext, host: Host, steps: Sequence[Change]) -> str | None:
-    """From one reading: "shop.service is not running". None if the services are up, or were not read."""
-    watch = await ReadinessWatch.of(context, host, steps)
-    watch.baselines = {workload: item for workload, item in watch.baselines.items() if workload.kind != "process"}
-    outage = await watch.find_outage()
-    if outage is None:
-        await watch.run_checks()
-        outage = watch.find_regression()
-    return str(outage) if outage and not outage.is_unread else None

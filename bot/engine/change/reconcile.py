@@ -25,6 +25,7 @@ from bot.core.timestamps import parse_timestamp
 from bot.engine.change.apply import HOST_CHANGED, confirm_change, format_readings, interpret_output, to_readback
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.effect import verify_effect
+from bot.engine.change.sender import is_abandoned
 
 INQUIRY_TIMEOUT_SECONDS = 60.0
 MAX_START_DELAY = timedelta(seconds=START_WINDOW_SECONDS + MAX_SKEW_SECONDS)
@@ -44,10 +45,7 @@ class StillUnknown:
 async def reconcile_changes(context: ChangeContext) -> None:
     """Settle abandoned changes concurrently, so that a silent host delays no other. Raises StoreUnavailable."""
     for record in await context.store.list(states=[ChangeState.CLAIMED, ChangeState.INTENT]):
-        if approval.has_claim_ended(record, context.clock.now()):
-            await context.store.transact(
-                record.change.id, lambda current: approval.end_expired_claim(current, context.clock.now())
-            )
+        await _end_claim(context, record)
     semaphore = asyncio.Semaphore(MAX_CONCURRENT_INQUIRIES)
 
     async def settle(record: ChangeRecord) -> None:
@@ -58,6 +56,15 @@ async def reconcile_changes(context: ChangeContext) -> None:
     results = await asyncio.gather(*map(settle, unknown_records), return_exceptions=True)
     for error in filter(None, results):
         raise error
+
+
+async def _end_claim(context: ChangeContext, record: ChangeRecord) -> None:
+    is_owner_dead = await is_abandoned(context, record)
+    if is_owner_dead or approval.has_claim_ended(record, context.clock.now()):
+        await context.store.transact(
+            record.change.id,
+            lambda current: approval.end_expired_claim(current, context.clock.now(), is_owner_dead=is_owner_dead),
+        )
 
 
 async def settle_unknown(context: ChangeContext, record: ChangeRecord) -> StillUnknown | None:

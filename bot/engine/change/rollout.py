@@ -14,14 +14,14 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Effect, required
 from bot.core.change.change import Change, OtherHost, Plan
 from bot.core.change.change_request import NotProposed
 from bot.core.change.policy import ApprovalRequirement, PolicyDenial
-from bot.core.change.sequence import is_disruptive, list_steps, list_workloads
+from bot.core.change.sequence import is_disruptive
 from bot.core.change.wording import list_hosts, outline_change
 from bot.core.report.report import Finding, Proposal
 from bot.core.status.change import GOOD_EFFECTS, SETTLED_STATES, find_phase, has_succeeded, is_finished, is_past_expiry
 from bot.core.text import format_first_reasons
 from bot.core.timestamps import format_timestamp
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.covered import continue_each, find_canary, start_covered_change
+from bot.engine.change.covered import continue_each, start_covered_change
 from bot.engine.change.propose import (
     NO_FINDING,
     ProposalRequest,
@@ -30,7 +30,6 @@ from bot.engine.change.propose import (
     draft_change,
     submit_draft,
 )
-from bot.engine.change.readiness import explain_known_outage
 from bot.engine.ports import value_kinds
 from bot.engine.ports.stored_value import StoredValue
 from bot.engine.status import read_change_status
@@ -197,20 +196,6 @@ async def read_rollout(context: ChangeContext, first: ChangeRecord) -> Rollout:
     is_over = not can_continue or not unstarted_indexes
     batch_size = 1 if is_disruptive(first.change) else BATCH_SIZE
     return Rollout(started_records, () if is_over else unstarted_indexes[:batch_size], is_over)
-
-
-async def find_earlier_outage(context: ChangeContext, change: Change) -> str | None:
-    """Names a host of the same rollout whose service was ready, but has gone down since."""
-    canary = await find_canary(context, change) if list_workloads(list_steps(change)) else None
-    if canary is None:
-        return None
-    for record in (await read_rollout(context, canary)).started:
-        host = context.inventory.hosts.get(record.change.host)
-        if host is None or host.name == change.host or record.state is not ChangeState.DONE:
-            continue
-        if outage := await explain_known_outage(context, host, list_steps(record.change)):
-            return f"on {host.name}, {outage}"
-    return None
 
 
 async def _list_remaining(

@@ -11,8 +11,8 @@ from bot.core.change.service_checks import (
     HOST_NAMESPACE,
     ChecksBefore,
     CheckTarget,
-    is_check_of,
     list_health_results,
+    relate_check,
 )
 from bot.core.errors import RequestError
 from bot.core.hosts.endpoint import parse_address
@@ -59,7 +59,7 @@ async def run_service_checks(
     results = list_health_results(states.items())
     labels = {result.label for result in results}
     results += [
-        result.model_copy(update={"problem": "", "unread": "the container engine did not report it"})
+        _mark_unread(result, "the container engine did not report it")
         for result in earlier
         if result.kind == "health" and result.label not in labels
     ]
@@ -68,16 +68,23 @@ async def run_service_checks(
     try:
         declared = _list_declared_checks(context, host)
     except RequestError as error:
-        unknown = CheckResult(workload=next(iter(states)), kind="http", name="in the inventory")
-        lost = [result for result in earlier if result.kind == "http"] or [unknown]
-        return [*results, *(item.model_copy(update={"problem": "", "unread": f"expect.{error}"}) for item in lost)]
-    owners = {result.name: result.workload for result in earlier if result.kind == "http" and not result.unread}
+        lost = [result for result in earlier if result.kind == "http"] or [_untraced("in the inventory", states)]
+        return [*results, *(_mark_unread(result, f"expect.{error}") for result in lost)]
+    traced = {result.name: result for result in earlier if result.kind == "http" and result.relation != "unknown"}
     runner = _HttpRunner(context, host, states, answers or {})
     deadline = asyncio.get_running_loop().time() + MAX_SECONDS
     for name, check in declared.items():
-        if result := await runner.run(name, check, owners.get(name), deadline):
+        if result := await runner.run(name, check, traced.get(name), deadline):
             results.append(result)
     return results
+
+
+def _untraced(name: str, states: States) -> CheckResult:
+    return CheckResult(workload=next(iter(states)), kind="http", name=name, relation="unknown")
+
+
+def _mark_unread(result: CheckResult, reason: str) -> CheckResult:
+    return result.model_copy(update={"problem": "", "status": 0, "unread": reason})
 
 
 async def store_checks(context: ChangeContext, host: Host, change: Change, states: States) -> None:
@@ -113,29 +120,33 @@ class _HttpRunner:
         probes = {probe.name: probe for probe in (flow_request.PROBE, flow_route.PROBE)}
         return HttpChecker(self.host, probes, self.context.observer.run_probe)
 
-    async def run(self, name: str, check: HttpCheck, owner: Workload | None, deadline: float) -> CheckResult | None:
-        """None for the check of another service. Without an `owner`, it is looked up."""
+    async def run(
+        self, name: str, check: HttpCheck, earlier: CheckResult | None, deadline: float
+    ) -> CheckResult | None:
+        """None for the check of another service. Without an `earlier` result, its workload is looked up."""
+        traced = earlier
         try:
             async with asyncio.timeout_at(deadline):
                 pid = find_container(check.container, await self._read_addresses()) if check.container else 0
-                owner = owner or await self._find_owner(name, check, pid)
-                if owner is None:
+                traced = traced or await self._trace(name, check, pid)
+                if traced is None:
                     return None
-                result = self.answers.get(name) or await self._checker.run_check(name, check, pid)
+                answer = self.answers.get(name) or await self._checker.run_check(name, check, pid)
         except (NotRunError, TimeoutError) as error:
             reason = str(error) or f"the checks took more than {MAX_SECONDS} s"
-            return CheckResult(workload=owner or next(iter(self.states)), kind="http", name=name, unread=reason)
-        return CheckResult(workload=owner, kind="http", name=name, problem=result.problem, status=result.status)
+            return _mark_unread(traced or _untraced(name, self.states), reason)
+        return traced.model_copy(update={"problem": answer.problem, "status": answer.status, "unread": ""})
 
-    async def _find_owner(self, name: str, check: HttpCheck, pid: int | None) -> Workload | None:
+    async def _trace(self, name: str, check: HttpCheck, pid: int | None) -> CheckResult | None:
+        """A result that says only which workload the check belongs to."""
         if pid is None:
             return None
         for address in await self._checker.resolve(Flow(check.server, check.port, pid=pid)):
             for namespace in await self._list_namespaces_with(address, pid):
                 target = CheckTarget(namespace, address, check.port)
                 for workload, state in self.states.items():
-                    if is_check_of(name, target, workload, state):
-                        return workload
+                    if relation := relate_check(name, target, workload, state):
+                        return CheckResult(workload=workload, kind="http", name=name, relation=relation)
         return None
 
     async def _list_namespaces_with(self, address: str, client_pid: int) -> list[str]:

@@ -27,12 +27,13 @@ async def review_service(context: ChangeContext, host: Host, change: Change, sna
     facts = snapshot.facts("http")
     answers = {check.name: check for check in facts.checks} if isinstance(facts, HttpFacts) else {}
     results = await run_service_checks(context, host, states, answers=answers)
-    checks = tuple(result for result in results if not result.unread)
-    unverified = "" if checks else _explain_missing_check(workloads[0], states.get(workloads[0]), results)
+    checks = tuple(result for result in results if result.is_informative)
+    is_checked = any(check.relation == "own" for check in checks)
+    unverified = "" if is_checked else _explain_missing_check(workloads[0], states.get(workloads[0]), results)
     # A request may be for a rollout, whose order depends on the survey even without a common group or role.
     if change.is_proposed_fix and not list_possible_replicas(context.inventory, host):
         return ServiceReview(at=at, checks=checks, unverified=unverified)
-    own_answers = {check.name: check for check in checks if check.kind == "http"}
+    own_answers = {check.name: check for check in results if check.kind == "http" and not check.unread}
     survey = await survey_replicas(context, host, workloads[0], own_answers=own_answers)
     return ServiceReview(
         at=at,
@@ -49,9 +50,16 @@ def _explain_missing_check(workload: Workload, state: WorkloadState | None, resu
         return ""
     if state is None:
         return f"responses may not be checked, because the listeners of {workload} could not be read"
+    name = name_check_for(workload)
+    if proxied := next((result for result in results if result.is_informative), None):
+        return (
+            f"only the {proxied.label} checks responses, at the local proxy. If it reaches {workload}, name it {name}"
+        )
     if results:
-        return f"responses will not be checked, because the {results[0].label} cannot be run: {results[0].unread}"
-    advice = f"an HTTP check named {name_check_for(workload)} under expect.http in the inventory"
+        first = results[0]
+        cause = f"cannot be run: {first.unread}" if first.unread else f"is already failing: {first.problem}"
+        return f"responses will not be checked, because the {first.label} {cause}"
+    advice = f"an HTTP check named {name} under expect.http in the inventory"
     if not state.instance:
         return f"responses will be checked only if a check requests the service's port, or there is {advice}"
     return f"responses will not be checked. To check them, declare {advice}"

@@ -41,6 +41,7 @@ _GENERATED_NAME = re.compile(r"[a-z]+_[a-z]+\d?")
 _CLOSED_STATES = ("FIN-WAIT-2", "TIME-WAIT")
 _LLMNR_LISTENER = ("systemd-resolve", 5355)
 """systemd-resolved opens this TCP port by default, but LLMNR queries normally use UDP."""
+_PROXIES = frozenset({"apache2", "caddy", "envoy", "haproxy", "httpd", "nginx", "traefik"})
 _RESOLVERS = frozenset({"dnsmasq", "pdns_recursor", "unbound"})
 _RESOLVER_PORTS = EphemeralPorts(range(1024, PORT_COUNT))
 """These resolvers choose the source ports of their queries themselves, whatever the namespace's range."""
@@ -146,7 +147,10 @@ def describe_workload(workload: Workload, snapshot: Snapshot) -> WorkloadState |
         state = listeners.get(listener) or traffic.describe(socket)
         listeners[listener] = replace(state, waiting=state.waiting + socket.waiting)
     own_containers = _find_containers({workload.name} if workload.kind == "container" else containers, snapshot)
-    return _add_manager_facts(WorkloadState(instance, listeners, frozenset(sending)), workload, units, own_containers)
+    proxies = (socket for socket in other_sockets if socket.process in _PROXIES and socket.namespace == "host")
+    proxy_ports = frozenset(socket.listener.port for socket in proxies if socket.listener.protocol == "tcp")
+    reading = WorkloadState(instance, listeners, frozenset(sending), proxy_ports=proxy_ports)
+    return _add_manager_facts(reading, workload, units, own_containers)
 
 
 def _add_manager_facts(

@@ -32,6 +32,7 @@ OLD_SOCKETS = _expiring("old-sockets", "{sockets}", "the connections from before
 ROLLOUT = _expiring("rollout", "StoredRollout", "the changes for the other hosts of a change")
 RUN = _expiring("run", "{params} or {path}", "how to repeat a run when the effect of its change is checked")
 RUNNING_BOTS = _expiring("running-each", "RunningBot", "each bot's configuration, renewed while it runs")
+SENDER = _expiring("sender", "{at}", "the heartbeat of the process that is sending a slow change")
 SERVICE_LOCK = _expiring("service-lock", "ServiceLock", "which replicas of a service were interrupted last")
 SLACK_EVIDENCE = _expiring("slack-evidence", "{report}", "the report behind the evidence button")
 SLACK_IMPACT = _expiring("slack-harm", "{run}", "which run's message shows the diagnosis of an alert")

@@ -1,11 +1,13 @@
 """Which checks and which hosts belong to a service."""
 
+from dataclasses import replace
+
 import pytest
 
 from bot.core.change.change import Workload
 from bot.core.change.readiness import Listener, ListenerState, WorkloadState
 from bot.core.change.replicas import identify_service
-from bot.core.change.service_checks import CheckComparison, ChecksBefore, CheckTarget, is_check_of, list_health_results
+from bot.core.change.service_checks import CheckComparison, ChecksBefore, CheckTarget, list_health_results, relate_check
 
 SHOP = Workload(kind="unit", name="shop.service")
 
@@ -38,7 +40,7 @@ CHECKS = {
 
 @pytest.mark.parametrize(("name", "target", "state", "expected"), CHECKS.values(), ids=CHECKS)
 def test_a_check_belongs_to_the_service_that_it_reaches_or_names(name, target, state, *, expected):
-    assert is_check_of(name, CheckTarget(*target), SHOP, state) == expected
+    assert (relate_check(name, CheckTarget(*target), SHOP, state) == "own") == expected
 
 
 @pytest.mark.parametrize(
@@ -55,6 +57,12 @@ def test_a_check_belongs_to_the_service_that_it_reaches_or_names(name, target, s
 def test_the_pods_of_one_controller_are_replicas(pod, other, *, expected):
     services = {identify_service(Workload(kind="pod", name="app", place=name)) for name in (pod, other)}
     assert (len(services) == 1) == expected
+
+
+@pytest.mark.parametrize(("address", "port", "expected"), [("::1", 80, "proxy"), ("::1", 81, None), ("*", 80, None)])
+def test_a_local_proxy_may_front_a_service_that_is_not_public(address, port, expected):
+    state = replace(listen(address), proxy_ports=frozenset({80}))
+    assert relate_check("site", CheckTarget("host", "127.0.0.1", port), SHOP, state) == expected
 
 
 def read_health(verdict):
@@ -78,7 +86,7 @@ def test_a_health_check_counts_like_an_http_check(before, after, meaning):
     answers = {
         "regression": comparison.find_regression(),
         "warm-up": comparison.find_warm_up(),
-        "failing": comparison.list_still_failing(),
+        "failing": comparison.explain_doubt(),
         "cure": comparison.shows_cure(),
     }
     assert {name for name, answer in answers.items() if answer} == meaning

@@ -1,10 +1,8 @@
 """Three fake replicas of shop.service, each with a declared HTTP check. Writing a host's value restarts its replica."""
 
-import asyncio
 import itertools
 from dataclasses import dataclass, replace
 
-from bot.core.change.approval import ChangeState
 from bot.core.change.change_request import DirectChangeRequest
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.hosts.host import Inventory
@@ -120,8 +118,3 @@ class ReplicaFleet(Fleet):
 
     async def run_to_end(self, record):
         return await self.bot().wait_until_settled(await self.approve(record))
-
-    async def wait_for_state(self, change_id, state=ChangeState.DONE):
-        async with asyncio.timeout(20):
-            while (await self.store.get(change_id)).state is not state:
-                await asyncio.sleep(0.01)

@@ -101,13 +101,13 @@ async def test_a_replica_that_does_not_return_delays_the_next_and_never_costs_th
     first, second, third = await approve_each(fleet, *REPLICAS)
     assert (await fleet.bot().apply_one(first)).effect is Effect.DOWN
     fleet.store.records[first] = _backdate(fleet.store.records[first], -5)
-    assert f"for shop.service on {FIRST}: since its change" in (await fleet.bot().apply_one(second)).reason
+    assert "after its change" in (await fleet.bot().apply_one(second)).reason
 
     fleet.store.records[first] = _backdate(fleet.store.records[first], 10)
     assert (await fleet.bot().apply_one(second)).effect is Effect.DOWN
     record = await fleet.bot().wait_until_settled(third)
     assert (record.state, fleet.restarted) == (ChangeState.APPROVED, [FIRST, SECOND])
-    assert f"{THIRD} is the last replica of shop.service that is serving" in record.reason
+    assert f"{THIRD} is the last replica that is serving" in record.reason
 
     fleet.after = dict.fromkeys(REPLICAS, WORKING)
     assert (await fleet.bot().wait_until_settled(third)).state is ChangeState.DONE
@@ -124,9 +124,19 @@ async def test_a_replica_that_is_down_does_not_wait_for_another_that_is(fleet):
 WARNINGS = {
     "all are serving": (WORKING, WORKING, WORKING, ""),
     "one is left": (WORKING, STOPPED, WORKING, ""),
-    "it is the last": (WORKING, STOPPED, BROKEN, f"{LAST}node-2 is not running; node-3 is failing the HTTP check shop"),
-    "the other is stalled": (WORKING, STALLED, ABSENT, f"{LAST}node-2 is not accepting clients"),
-    "the other has lost the page": (WORKING, NOT_FOUND, ABSENT, f"{LAST}node-2 is failing the HTTP check shop"),
+    "it is the last": (
+        WORKING,
+        STOPPED,
+        BROKEN,
+        f"{LAST}shop.service on node-2 is not running; shop.service on node-3 is failing the HTTP check shop",
+    ),
+    "the other is stalled": (WORKING, STALLED, ABSENT, f"{LAST}shop.service on node-2 is not accepting clients"),
+    "the other has lost the page": (
+        WORKING,
+        NOT_FOUND,
+        ABSENT,
+        f"{LAST}shop.service on node-2 is failing the HTTP check shop",
+    ),
     "the check is wrong on all": (NOT_FOUND, NOT_FOUND, NOT_FOUND, ""),
     "it has no replicas": (WORKING, ABSENT, ABSENT, ""),
     "it is down too": (STALLED, STOPPED, STOPPED, ""),
@@ -135,7 +145,7 @@ WARNINGS = {
         WORKING,
         UNREACHABLE,
         STOPPED,
-        "this may be the last replica that is serving: node-3 is not running; node-2 could not be read",
+        "this may be the last replica that is serving: shop.service on node-3 is not running; node-2 could not be read",
     ),
 }
 
@@ -154,10 +164,18 @@ async def test_a_report_has_the_warning_too(fleet):
     assert LAST in report.proposals[0].notes
 
 
-@pytest.mark.parametrize(("others", "runs"), [(STOPPED, False), (UNREACHABLE, True)])
-async def test_a_change_waits_if_it_has_become_the_last_replica(fleet, others, *, runs):
+@pytest.mark.parametrize(
+    ("second", "third", "runs"),
+    [
+        (STOPPED, STOPPED, False),
+        (ABSENT, ABSENT, False),
+        (STOPPED, UNREACHABLE, False),
+        (UNREACHABLE, UNREACHABLE, True),
+    ],
+)
+async def test_a_change_waits_if_it_has_become_the_last_replica(fleet, second, third, *, runs):
     record = await fleet.request(FIRST)
-    fleet.before |= {SECOND: others, THIRD: others}
+    fleet.before |= {SECOND: second, THIRD: third}
     assert ((await fleet.run_to_end(record)).state is ChangeState.DONE) == runs
 
 

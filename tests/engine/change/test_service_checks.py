@@ -19,12 +19,17 @@ from tests.engine.change.replica_fleet import (
     UNCHECKABLE,
     WARMING_UP,
     WORKING,
+    Mode,
     ReplicaFleet,
 )
+from tests.engine.change.service_host import CLIENT, LISTENING
+from tests.fakes.changes import PLAYBOOK, load_values_playbook
 
 pytestmark = pytest.mark.usefixtures("_short_waits")
 HOST = REPLICAS[0]
 OTHER_CHECK = {"admin": {"url": "http://127.0.0.1:9000/"}}
+SITE_CHECK = {"site": {"url": "http://127.0.0.1:8080/"}}
+PROXIED = Mode((LISTENING.replace("0.0.0.0:80", "127.0.0.1:80"), "tcp LISTEN 0 128 *:8080 *:* nginx[20]", CLIENT))
 FAILING = "shop.service is failing the HTTP check shop: status 500"
 
 RESULTS = {
@@ -34,14 +39,19 @@ RESULTS = {
     "it warms up": (WORKING, [*[WARMING_UP] * 6, WORKING], Effect.RESOLVED, "status 200"),
     "it breaks once it is ready": (WORKING, [WORKING, BROKEN], Effect.DOWN, FAILING),
     "it cannot be run any more": (WORKING, UNCHECKABLE, Effect.UNKNOWN, "could not be run: no rule allows it"),
-    "it could never be run": (UNCHECKABLE, UNCHECKABLE, Effect.RESOLVED, "Responses: not checked."),
-    "its own request is no client": (IDLE, IDLE, Effect.NOT_MEASURED, "no client was seen"),
+    "it could never be run": (UNCHECKABLE, UNCHECKABLE, Effect.NOT_MEASURED, "shop could not be run: no rule"),
+    "it answers without clients": (IDLE, IDLE, Effect.RESOLVED, "status 200"),
     "it recovers without clients": (STALLED, IDLE, Effect.RESOLVED, "connection refused → status 200"),
     "it recovers after a warm-up": (STALLED, [*[WARMING_UP] * 6, IDLE], Effect.RESOLVED, "→ status 200"),
     "it was stopped": (STOPPED, IDLE, Effect.RESOLVED, "→ status 200."),
     "it fails in another way": (STALLED, BROKEN, Effect.NOT_MEASURED, "connection refused → status 500"),
-    "it answers 500 as before": (BROKEN, BROKEN, Effect.NOT_MEASURED, "a check is still failing"),
-    "it has the wrong URL": (NOT_FOUND, NOT_FOUND, Effect.RESOLVED, "status 404, as before the change"),
+    "it answers 500 as before": (BROKEN, BROKEN, Effect.NOT_MEASURED, "the HTTP check shop is still failing"),
+    "it has the wrong URL": (
+        NOT_FOUND,
+        NOT_FOUND,
+        Effect.RESOLVED,
+        "404, as before the change. Responses: not checked",
+    ),
 }
 
 
@@ -71,6 +81,23 @@ async def test_a_check_that_passed_for_a_recent_card_is_required(tmp_path, secon
     assert (await fleet.run_to_end(record)).effect is effect
 
 
+@pytest.mark.parametrize(
+    ("before", "after", "effect"), [(200, 200, Effect.RESOLVED), (200, 502, Effect.DOWN), (502, 502, Effect.RESOLVED)]
+)
+async def test_the_check_of_a_local_proxy_can_only_show_a_regression(tmp_path, before, after, effect):
+    fleet = ReplicaFleet(tmp_path, SITE_CHECK)
+    assert (await apply_fix(fleet, replace(PROXIED, status=before), replace(PROXIED, status=after))).effect is effect
+
+
+@pytest.mark.parametrize(("before", "effect"), [(IDLE, Effect.NOT_MEASURED), (STALLED, Effect.RESOLVED)])
+async def test_a_finding_that_needs_traffic_needs_clients_or_a_recovered_check(tmp_path, before, effect):
+    fleet = ReplicaFleet(tmp_path)
+    fleet.playbook = load_values_playbook(
+        PLAYBOOK.partition("        then:")[0] + "    traffic: accepted\n", fleet.actions
+    )
+    assert (await apply_fix(fleet, before, IDLE)).effect is effect
+
+
 async def test_the_check_of_another_service_is_not_run(tmp_path):
     fleet = ReplicaFleet(tmp_path, OTHER_CHECK)
     record = await apply_fix(fleet, WORKING, BROKEN)
@@ -98,6 +125,8 @@ async def test_a_request_that_makes_a_check_pass_is_a_fix(tmp_path):
         (OTHER_CHECK, WORKING, "responses will not be checked. To check them"),
         (SHOP_CHECK, UNCHECKABLE, "responses will not be checked, because the HTTP check shop cannot be run: no rule"),
         ({"shop": {"uri": "/"}}, WORKING, "responses will not be checked, because the HTTP check in the inventory"),
+        (SHOP_CHECK, NOT_FOUND, "responses will not be checked, because the HTTP check shop is already failing"),
+        (SITE_CHECK, PROXIED, "only the HTTP check site checks responses, at the local proxy"),
         (OTHER_CHECK, STOPPED, "responses will be checked only if"),
     ],
 )
@@ -125,6 +154,29 @@ async def test_a_rollout_continues_only_while_the_checks_pass(tmp_path, before, 
     fleet.after = dict.fromkeys(REPLICAS, list(after) if isinstance(after, list) else after)
     canary = await fleet.run_to_end(await fleet.request("web"))
     assert (fleet.restarted, bool(canary.stopped)) == (restarted, restarted == [HOST])
+
+
+@pytest.mark.parametrize("trigger", REPLICAS[1:])
+async def test_a_rollout_corrects_the_result_of_a_host_that_fails_later(tmp_path, trigger):
+    fleet = ReplicaFleet(tmp_path)
+    run = fleet.run
+
+    async def break_first_host(host, program, **options):
+        if trigger in fleet.restarted:
+            fleet.after[HOST] = BROKEN
+        return await run(host, program, **options)
+
+    fleet.run = break_first_host
+    canary = await fleet.run_to_end(await fleet.request("web"))
+    assert (canary.effect, canary.effect_note, fleet.restarted[-1]) == (Effect.DOWN, FAILING, trigger)
+
+
+async def test_a_rollout_stops_if_an_earlier_host_has_crashed_and_is_up_again(tmp_path):
+    fleet = ReplicaFleet(tmp_path)
+    canary = await fleet.bot().apply_one(await fleet.approve(await fleet.request("web")))
+    fleet.restarts[HOST] = itertools.repeat(1)
+    canary = await fleet.bot().wait_until_settled(canary.change.id)
+    assert (fleet.restarted, "has restarted 1 time" in canary.stopped) == ([HOST], True)
 
 
 @pytest.mark.parametrize(

@@ -18,7 +18,7 @@ from bot.core.visit.program import list_parameters
 from bot.engine.change.assessment import Assessment
 from bot.engine.change.baseline import read_baseline, store_baselines
 from bot.engine.change.effect import verify_effect
-from bot.engine.change.readiness import ReadinessWatch, explain_known_outage
+from bot.engine.change.readiness import ReadinessWatch
 from bot.engine.change.recheck import recheck_fixes
 from bot.engine.change.workloads import describe_workload
 from bot.engine.ports import value_kinds
@@ -136,7 +136,7 @@ async def test_only_an_idle_public_tcp_port_gets_a_test_connection(tmp_path, row
 @pytest.mark.parametrize(("reading", "is_down"), [(IDLE, False), (STOPPED, True), (CONNECTION_FAILURE, False)])
 async def test_a_host_that_was_not_read_has_no_known_outage(tmp_path, reading, is_down):
     bot, record = await seed_applied_fix(tmp_path, after=[reading])
-    assert bool(await explain_known_outage(bot, NODE, [record.change])) == is_down
+    assert bool(await (await ReadinessWatch.of(bot, NODE, [record.change])).explain_known_outage()) == is_down
 
 
 @pytest.mark.parametrize(

@@ -183,12 +183,12 @@ def has_claim_ended(record: ChangeRecord, now: datetime) -> bool:
     return lease_remaining <= timedelta() or lease_remaining > longest_lease + CLOCK_TOLERANCE
 
 
-def end_expired_claim(record: ChangeRecord, now: datetime) -> Decision:
+def end_expired_claim(record: ChangeRecord, now: datetime, *, is_owner_dead: bool = False) -> Decision:
     """End a claim after its lease: the owner is dead or late. Before the intent: APPROVED again. After it: UNKNOWN."""
     transition = TransitionRequest(record, ChangeTransition.EXPIRE_CLAIM, "system:clock", now)
     if problem := transition.invalid_transition_reason:
         return transition.refuse(problem)
-    if not has_claim_ended(record, now):
+    if not (is_owner_dead or has_claim_ended(record, now)):
         return transition.refuse(f"{record.owner} has claimed it until {record.lease}")
     data = {"fence": record.fence, "owner": record.owner}
     if record.state is ChangeState.INTENT:
