@@ -32,7 +32,7 @@ from bot.engine.change.earlier_hosts import find_earlier_outage
 from bot.engine.change.need import check_need
 from bot.engine.change.readiness import ReadinessWatch
 from bot.engine.change.replan import find_new_objection
-from bot.engine.change.sender import send_heartbeats
+from bot.engine.change.sender import send_with_heartbeats
 from bot.engine.ports.hosts import SLOW_LOGIN_SECONDS, ProgramOutput
 from bot.engine.ports.store import StoreUnavailable
 
@@ -117,8 +117,7 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
     abort_outcome = obstacle or await _check_kill_switch(context)
     if abort_outcome:
         return await store_outcome(context, intent_result, abort_outcome)
-    async with send_heartbeats(context, change):
-        outcome = await _run_on_host(context, intent_result, host)
+    outcome = await send_with_heartbeats(context, change, _run_on_host(context, intent_result, host))
     return await store_outcome(context, intent_result, outcome)
 
 

@@ -1,11 +1,11 @@
 """Notices that the process which is sending a slow change has died. The claim of a restart alone lasts many minutes."""
 
 import asyncio
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from collections.abc import Awaitable
+from contextlib import suppress
 from datetime import timedelta
 
-from bot.core.change.approval import ChangeRecord, ChangeState
+from bot.core.change.approval import ChangeOutcome, ChangeRecord, ChangeState
 from bot.core.change.change import Change
 from bot.core.timestamps import format_timestamp, parse_timestamp
 from bot.engine.change.context import ChangeContext
@@ -16,24 +16,30 @@ HEARTBEAT_SECONDS = 10.0
 HEARTBEAT_TIMEOUT = timedelta(seconds=60)
 
 
-@asynccontextmanager
-async def send_heartbeats(context: ChangeContext, change: Change) -> AsyncIterator[None]:
+async def send_with_heartbeats(
+    context: ChangeContext, change: Change, sending: Awaitable[ChangeOutcome]
+) -> ChangeOutcome:
+    if not change.plan.step_limit:
+        return await sending
     is_done = asyncio.Event()
 
-    async def repeat() -> None:
-        while change.plan.step_limit and not is_done.is_set():
+    async def send() -> ChangeOutcome:
+        try:
+            return await sending
+        finally:
+            is_done.set()
+
+    async def write_heartbeats() -> None:
+        while not is_done.is_set():
             with suppress(StoreUnavailable):  # at worst, the outcome is read from the host
                 heartbeat = {"at": format_timestamp(context.clock.now())}
                 await context.store.put_value(value_kinds.SENDER, change.id, heartbeat)
             with suppress(TimeoutError):
-                await asyncio.wait_for(is_done.wait(), HEARTBEAT_SECONDS)
+                async with asyncio.timeout(HEARTBEAT_SECONDS):
+                    await is_done.wait()
 
-    task = asyncio.create_task(repeat())
-    try:
-        yield
-    finally:
-        is_done.set()
-        await task
+    outcome, _ = await asyncio.gather(send(), write_heartbeats())
+    return outcome
 
 
 async def is_abandoned(context: ChangeContext, record: ChangeRecord) -> bool:

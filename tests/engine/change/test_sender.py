@@ -25,7 +25,7 @@ async def test_the_claim_ends_a_minute_after_the_last_heartbeat(tmp_path, monkey
         return await run(host, program, **options)
 
     fleet.run = hang_in_change
-    sender = asyncio.create_task(apply_change(fleet.bot(), change_id))
+    sender = asyncio.get_running_loop().create_task(apply_change(fleet.bot(), change_id))
     heartbeat = await async_wait_until(lambda: fleet.store.get_value("sender", change_id))
     if not is_alive:
         sender.cancel()
