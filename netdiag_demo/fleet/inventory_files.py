@@ -85,7 +85,7 @@ def declare_http_check(directory: Path) -> None:
     """Add a check of the pod's nginx to hosts.yaml."""
     path = directory / "hosts.yaml"
     hosts = yaml.safe_load(path.read_text())
-    check = {"url": f"http://{POD_ADDRESS}:8080/healthz"}
+    check = {"url": f"http://{POD_ADDRESS}:8080/"}
     write_yaml(path, {**hosts, "labels": {f"role={SHOP.labels['role']}": {"expect": {"http": {"shop": check}}}}})
 
 

@@ -162,7 +162,8 @@ def test_diagnosis_leads_to_an_approved_and_verified_fix(page: Page, demo: Demo,
     if screenshot_dir:
         screenshot_thread(page, card, screenshot_dir / "approval.png")
     click_and_confirm(page, card, "Approve")
-    expect(card).to_contain_text("verified", timeout=TIMEOUT_MS)
+    expect(card).to_contain_text("applied and verified", timeout=TIMEOUT_MS)
+    expect(card).to_contain_text("HTTP check shop: status 200")
     expect(card.get_by_role("button", name="Approve")).to_have_count(0)
     expect(parent.get_by_role("heading")).to_contain_text("fixed", timeout=TIMEOUT_MS)
     expect(parent).to_contain_text(re.compile("128 → 4096.*nginx restarted.*bob"))
@@ -296,7 +297,7 @@ def test_a_server_that_does_not_come_back_is_down(page: Page, demo: Demo, screen
     card = diagnose_and_open_card(page, demo)
     demo.ssh("node-3", """echo "COMMAND='sleep 600'" | sudo -n sh -c 'cat >>/etc/default/nginx'""")
     click_and_confirm(page, card, "Approve")
-    expect(card).to_contain_text("nginx is not listening on :80; waiting until")
+    expect(card).to_contain_text("nginx is not listening on :80, :8080; waiting until")
     assert_fits_on_phone(page, screenshot_dir, "waiting", card)
     messages = thread(page).locator("[data-ts]")
     expect(messages.last).to_contain_text(re.compile("@Alice.*@Bob.*the service is down", re.IGNORECASE))

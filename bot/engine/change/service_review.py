@@ -59,7 +59,7 @@ def _explain_missing_check(workload: Workload, state: WorkloadState | None, resu
         first = results[0]
         cause = f"cannot be run: {first.unread}" if first.unread else f"is already failing: {first.problem}"
         return f"responses will not be checked, because the {first.label} {cause}"
-    advice = f"an HTTP check named {name} under expect.http in the inventory"
+    advice = f"declare expect.http.{name} in the inventory"
     if not state.instance:
-        return f"responses will be checked only if a check requests the service's port, or there is {advice}"
-    return f"responses will not be checked. To check them, declare {advice}"
+        return f"responses will be checked only if an HTTP check requests its port. To be sure, {advice}"
+    return f"responses will not be checked. To check them, {advice}"

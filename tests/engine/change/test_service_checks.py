@@ -121,7 +121,7 @@ async def test_a_request_that_makes_a_check_pass_is_a_fix(tmp_path):
     ("checks", "mode", "line"),
     [
         (SHOP_CHECK, WORKING, ""),
-        (None, WORKING, "responses will not be checked. To check them, declare an HTTP check named shop under"),
+        (None, WORKING, "responses will not be checked. To check them, declare expect.http.shop in"),
         (OTHER_CHECK, WORKING, "responses will not be checked. To check them"),
         (SHOP_CHECK, UNCHECKABLE, "responses will not be checked, because the HTTP check shop cannot be run: no rule"),
         ({"shop": {"uri": "/"}}, WORKING, "responses will not be checked, because the HTTP check in the inventory"),
