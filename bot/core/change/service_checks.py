@@ -3,7 +3,7 @@
 A check that passed before must pass again. One that was failing cannot make the change fail, but shows a cure.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
 from bot.core.change.change import CheckRelation, CheckResult, Workload
@@ -39,9 +39,13 @@ class CheckComparison:
         regressions = [result for result in self.results if self._is_required(result) and not result.passes]
         return min(regressions, key=lambda result: bool(result.unread), default=None)
 
-    def find_warm_up(self) -> CheckResult | None:
-        """A check that was failing, and may be about to pass because its answer has changed."""
-        return next((result for result in self._own if result.shows_outage and not self._is_unchanged(result)), None)
+    def find_warm_up(self, changed: Collection[str] = ()) -> CheckResult | None:
+        """A check that was failing, and may be about to pass because its answer is new.
+
+        `changed` has the labels of those that had a new answer earlier: a container is "starting", then "unhealthy".
+        """
+        failures = (result for result in self._own if result.shows_outage)
+        return next((result for result in failures if result.label in changed or not self._is_unchanged(result)), None)
 
     def explain_doubt(self) -> str | None:
         """Why the checks rule out "fixed". One that gets the same 404 as before says nothing about the fix."""

@@ -97,6 +97,7 @@ class ReadinessWatch:
                 return NotReady(workload, baseline.unread, is_unread=True)
         clock = asyncio.get_running_loop().time
         started = clock()
+        warming_up: set[str] = set()
         while True:
             problem = await self.find_outage()
             if problem is None and self._up_since is None:
@@ -107,7 +108,8 @@ class ReadinessWatch:
                 continue
             problem = problem or self._find_blocked() or self.find_regression()
             is_overdue = clock() - started >= seconds
-            if problem is None and not is_overdue and (warm_up := self.checks.find_warm_up()):
+            if problem is None and not is_overdue and (warm_up := self.checks.find_warm_up(warming_up)):
+                warming_up.add(warm_up.label)
                 problem = NotReady.of_check(warm_up)
             if problem is None:
                 # From here on, a new connection is a client's, and not one of the tests.
