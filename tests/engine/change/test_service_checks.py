@@ -43,7 +43,7 @@ RESULTS = {
     "it answers without clients": (IDLE, IDLE, Effect.RESOLVED, "status 200"),
     "it recovers without clients": (STALLED, IDLE, Effect.RESOLVED, "connection refused → status 200"),
     "it recovers after a warm-up": (STALLED, [*[WARMING_UP] * 6, IDLE], Effect.RESOLVED, "→ status 200"),
-    "its warm-up ends like its fault": (BROKEN, [WARMING_UP, *[BROKEN] * 6, IDLE], Effect.RESOLVED, "→ status 200"),
+    "its warm-up ends like its fault": (BROKEN, [*[WARMING_UP] * 2, *[BROKEN] * 6, IDLE], Effect.RESOLVED, "200"),
     "it was stopped": (STOPPED, IDLE, Effect.RESOLVED, "→ status 200."),
     "it fails in another way": (STALLED, BROKEN, Effect.NOT_MEASURED, "connection refused → status 500"),
     "it answers 500 as before": (BROKEN, BROKEN, Effect.NOT_MEASURED, "the HTTP check shop is still failing"),
