@@ -2,7 +2,7 @@
 
 from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import asynccontextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any
 
@@ -53,7 +53,7 @@ from bot.engine.ports.readers import NO_WORKERS, WorkerPool
 from bot.engine.ports.store import StoreUnavailable
 from bot.engine.retry import RetryUntilAvailable
 from bot.engine.timeline import TimelineReader
-from bot.engine.trends.config_history import ConfigHistory
+from bot.engine.trends.config_history import ConfigHistory, RecentChanges
 from bot.settings import Settings
 
 if TYPE_CHECKING:
@@ -321,6 +321,8 @@ async def open_app(
         store=store,
         timeout_factor=settings.probe_timeout_factor,
     )
+    paths = LazyPathService(base_inventory, playbooks, observer, clock, settings.concurrency)
+    config_history = ConfigHistory(observer, store.history, store)
     change_service = ChangeService(
         store=store,
         policy=policy,
@@ -336,7 +338,8 @@ async def open_app(
         ready_timeout=settings.ready_timeout,
         login_retry=settings.login_retry,
         test_connections=settings.test_connections,
-        paths=LazyPathService(base_inventory, playbooks, observer, clock, settings.concurrency),
+        paths=paths,
+        open_paths_with_history=lambda: replace(paths, changes=RecentChanges(config_history)),
     )
     sweep_config = FileSweepConfig(settings.own_files, inventory, playbooks, policy.policy)
     fault_history = FaultHistory(store.history, clock, sweep_config)

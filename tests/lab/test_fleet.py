@@ -565,7 +565,7 @@ async def main():
         frozen = [await ticked(), await asyncio.sleep(1), await ticked()]
         await fleet.thaw("node-1")
         await asyncio.sleep(0.5)
-        queue = await fleet.exec_in_container("node-3", "nginx", ["ss", "-Hltn"])
+        queue = await fleet.exec_in_container("node-3", "nginx", ["ss", "-Hltn", "sport = :80"])
         print(json.dumps({"weak": fleet.weak, "stood": frozen[0] == frozen[2],
                           "went": frozen[2] != await ticked(),
                           "queue": queue.stdout.split()[:3]}))

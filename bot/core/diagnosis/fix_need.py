@@ -38,6 +38,8 @@ class ProposedFix:
     change: Change
     check: FindingCheck
     value_params: Collection[str] = ()
+    path_finding: str = ""
+    """The ID of the cause that a trace found behind its finding."""
 
     @property
     def is_own_rule(self) -> bool:
@@ -50,6 +52,9 @@ class ProposedFix:
         return self.change.step > 1 or any(
             step.action == self.change.action and not step.expected for step in later_steps
         )
+
+    def is_for(self, finding: Finding) -> bool:
+        return finding.fingerprint == self.change.fingerprint or finding.id == self.path_finding
 
     def is_offered_by(self, finding: Finding) -> bool:
         return any(self._is_same_change(step) for offer in finding.offers for step in follow_chain(offer))

@@ -88,6 +88,8 @@ class ChangeContext:
     poll_interval: float = 1.0
     """Seconds between polls for approvals by other processes, and between retries of an unresponsive host."""
     kubernetes: Kubernetes | None = field(default=None, kw_only=True)
+    open_paths_with_history: Callable[[], PathTracer] | None = field(default=None, kw_only=True)
+    """Unlike `paths`, its result also offers to revert recent edits. Each one reads a host's edits only once."""
     history: FleetHistory | None = field(default=None, kw_only=True)
     """Keeps the counter totals of the visit that verifies a fix, and the open findings."""
     confirm_within: int = 20

@@ -87,7 +87,9 @@ async def _test_again(
     """Raises RequestError."""
     change = record.change
     if question := read_question(change, run_data):
-        report = await retest_path(context, record, question)
+        report = await retest_path(context, record, question, with_history=True)
+        finding = await context.read_finding(change.id)
+        fix = replace(fix, path_finding=str(finding.evidence.get("path_finding", "")) if finding else "")
         need = judge_need_by_path(fix, report) if report else Need(Cause.UNKNOWN, "the path was not retested")
         # A path test does not run every playbook, so it can miss a host's own finding while the path is failing.
         is_host_fix = change.playbook != PLAYBOOK and fix.is_own_rule and not change.plan.workloads
@@ -130,7 +132,7 @@ def judge_need_by_path(fix: ProposedFix, report: PathReport) -> Need:
         return Need(Cause.UNKNOWN, summary)
     # The finding does not offer a fix that came from the host's diagnosis, nor always the second of two steps.
     needs_no_offer = not report.is_diagnosed or (is_setting and (fix.may_be_follow_up or not fix.is_own_rule))
-    if needs_no_offer and any(finding.fingerprint == change.fingerprint for hop in hops for finding in hop.details):
+    if needs_no_offer and any(fix.is_for(finding) for hop in hops for finding in hop.details):
         return Need(Cause.PRESENT)
     if change.host in report.failures or any(hop.state is HopState.UNKNOWN for hop in hops):
         return Need(Cause.UNKNOWN, summary)

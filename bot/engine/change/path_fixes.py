@@ -107,13 +107,19 @@ def read_question(change: Change, run: Mapping[str, Any]) -> PathQuestion | None
     return parse_question(request["from"], request["to"], udp=udp, attempts=request["attempts"])
 
 
-async def retest_path(context: ChangeContext, record: ChangeRecord, question: PathQuestion) -> PathReport | None:
-    """Trace the path again for the change's requester. None if this process cannot trace paths."""
-    if context.paths is None:
+async def retest_path(
+    context: ChangeContext, record: ChangeRecord, question: PathQuestion, *, with_history: bool = False
+) -> PathReport | None:
+    """Trace the path again for the change's requester. None if this process cannot trace paths.
+
+    The history is for a test before the change. Afterwards, it would name the change itself as a cause.
+    """
+    paths = context.open_paths_with_history() if with_history and context.open_paths_with_history else context.paths
+    if paths is None:
         return None
     question = replace(question, with_diagnosis=True)
     # The requester's permission to test these connections was checked with the original request.
-    return await context.paths.trace(question, actor_of_key(record.asker), lambda _: None, may_leave=lambda: True)
+    return await paths.trace(question, actor_of_key(record.asker), lambda _: None, may_leave=lambda: True)
 
 
 async def verify_by_path(

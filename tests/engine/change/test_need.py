@@ -19,6 +19,7 @@ from bot.core.report.request import RunRequest
 from bot.core.status.change import Phase, find_phase
 from bot.core.timestamps import format_timestamp
 from bot.engine.change.need import check_need, describe_fix, judge_need_by_path
+from bot.engine.change.path_fixes import retest_path
 from bot.engine.change.recovery import close_after_diagnosis, close_after_path
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.diagnosis.run import PlannedRun
@@ -400,3 +401,24 @@ async def test_another_playbook_may_still_call_for_the_fix(tmp_path, on_request,
     recover(harness)
     bot = harness.bot(playbooks={"values": harness.playbook, "other": other})
     assert (await check_need(bot, NODE, record)).cause.name == cause
+
+
+@pytest.mark.parametrize(("is_same_cause", "cause"), [(True, "PRESENT"), (False, "CHANGED")])
+def test_a_fix_from_the_trace_of_a_finding_is_needed_while_the_trace_finds_its_cause(tmp_path, is_same_cause, cause):
+    harness = create_harness(tmp_path)
+    findings = build_report(harness, [UNRELATED]).findings
+    fix = build_fix(harness, plan=harness.host.plan(), action="route.add")
+    fix = replace(fix, path_finding=findings[0].id if is_same_cause else "link-down")
+    assert judge_need_by_path(fix, build_path_report(harness, "broken", findings)).cause.name == cause
+
+
+async def test_only_the_test_before_a_fix_uses_the_history(tmp_path):
+    harness = create_harness(tmp_path)
+    plain, with_history = (SimpleNamespace(trace=AsyncMock(return_value=name)) for name in ("plain", "history"))
+    bot = harness.bot(paths=plain, open_paths_with_history=lambda: with_history)
+    record = await harness.record((await harness.propose()).change)
+    question = parse_question("node-3", "10.0.0.1:80")
+    assert [await retest_path(bot, record, question, with_history=flag) for flag in (False, True)] == [
+        "plain",
+        "history",
+    ]
