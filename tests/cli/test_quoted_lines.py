@@ -73,4 +73,4 @@ def test_the_report_for_another_front_end_does_not_have_the_line(tmp_path: Path,
 def test_with_logs_denied_only_the_checks_of_logs_are_left_out(netdiag: Netdiag, tmp_path: Path) -> None:
     set_output(tmp_path, "not-read logs denied")
     (host,) = json.loads(netdiag("run", "web", "traffic", "--format", "json").stdout)["hosts"]
-    assert (host["status"], sorted(host["not_applicable"])) == ("ok", ["errors-logged", "limit-logged"])
+    assert (host["status"], sorted(host["not_applicable"])) == ("ok", ["crash-loop", "errors-logged", "limit-logged"])
