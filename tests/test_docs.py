@@ -3,8 +3,11 @@
 `mkdocs build --strict`, which `make lint` runs, checks the links.
 """
 
+import json
 import re
 import shlex
+import subprocess
+import sys
 import tomllib
 from collections.abc import Iterator
 from pathlib import Path
@@ -190,9 +193,16 @@ def test_every_audit_event_kind_is_documented() -> None:
     assert documented == list_event_kinds()
 
 
+@pytest.fixture(scope="module")
+def rendered_pages():
+    """From a new process, as in `make docs`: commands are listed in import order, which earlier tests change."""
+    program = "import json; from tests.reference import *; print(json.dumps({p: render_page(p) for p in PAGES}))"
+    return json.loads(subprocess.check_output([sys.executable, "-c", program], cwd=ROOT))
+
+
 @pytest.mark.parametrize("page", reference.PAGES)
-def test_the_generated_references_are_current(page: str) -> None:
-    is_current = text(f"docs/{page}") == reference.render_page(page)
+def test_the_generated_references_are_current(page: str, rendered_pages) -> None:
+    is_current = text(f"docs/{page}") == rendered_pages[page]
     assert is_current, "run `make docs`"
 
 
