@@ -1,0 +1,1 @@
+hosts: {web-1: {transport: replay, recording: web-1.yaml}}
