@@ -72,7 +72,7 @@ def test_a_restart_is_verified_by_the_checks_of_its_container(engine: Engine, ne
     engine.machine.sh(f"systemd-run sh -c 'while kill -0 {started}; do sleep 0.1; done; rm /srv/healthy'")
     netdiag.program = "NETDIAG_READY_TIMEOUT=10 netdiag"
     result = approve(netdiag, request())
-    assert (result["effect"], "is failing the health check" in result["effect_note"]) == ("down", True), result
+    assert (result["effect"], "is failing its health check" in result["effect_note"]) == ("down", True), result
 
 
 def test_only_a_container_that_keeps_failing_is_in_a_crash_loop(engine: Engine, netdiag: Netdiag) -> None:

@@ -63,7 +63,7 @@ def test_a_recheck_clears_the_symptoms_in_a_digest(sweep: dict[str, str], phone:
         return "balancers" in page.locator("body").inner_text()
 
     wait_until(has_reloaded, every=1)
-    digest = ask(phone, "sweep balancers now", "the balancers sweep", "digest")
+    digest = ask(phone, "sweep balancers now", "At the time of the sweep", "digest")
     expect(digest).to_contain_text(re.compile("IPVS is still sending.*Symptoms.*client-1", re.DOTALL))
     phone.open_thread(digest)
     phone.approve("Bob", lambda: ":8000" not in demo.ssh("lb-1", "ipvsadm -Ln"))
@@ -71,5 +71,5 @@ def test_a_recheck_clears_the_symptoms_in_a_digest(sweep: dict[str, str], phone:
     expect(digest).to_contain_text("the recovery is not confirmed", timeout=TIMEOUT_MS)
 
     send_command(page, "/netdiag client-1,web-2")
-    expect(digest).to_contain_text("7 of 7 hosts passed", timeout=TIMEOUT_MS)
-    expect(digest).not_to_contain_text("the recovery is not confirmed")
+    expect(digest).not_to_contain_text("the recovery is not confirmed", timeout=TIMEOUT_MS)
+    expect(digest).to_contain_text(re.compile("Fixed at.*client-1: connections to .* were failing", re.DOTALL))

@@ -445,7 +445,7 @@ async def test_a_steady_udp_client_stays_at_a_drained_server_until_it_is_removed
         assert [offer.params["key"] for offer in pinned_flow.offers] == ["net.ipv4.vs.expire_nodest_conn"]
         # After removal, the entry still drops the client's datagrams. With the sysctl, the next one expires it.
         await ipvs_lab.sh("lb-1", f"ipvsadm -d -u {service} -r {server}")
-        assert (await find_pinned_flows())[0].severity == "info"
+        assert (await find_pinned_flows())[0].severity == "warning"
         expire_script = """\
 . /etc/netdiag-demo/load.sh
 entry() { grep -q '^UDP .* 0202 ' /proc/net/ip_vs_conn; }
