@@ -7,7 +7,7 @@ A daemon that both detaches and replaces its environment is not found.
 import os
 import signal
 import uuid
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from contextlib import suppress
 
 import pytest
@@ -16,6 +16,7 @@ from tests.support.waiting import wait_until
 
 VARIABLE = "TEST_FILE_ID"
 ROLLBACK_TIMER = 'eval "$NETDIAG_UNDO"'
+EARLIER_PIDS = pytest.StashKey[set[int]]()
 
 
 def read_process_file(pid: int, name: str) -> bytes:
@@ -60,11 +61,25 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("leak_timeout", "seconds that a process may take to end after its file", type="float", default=40.0)
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_fixture_setup(request: pytest.FixtureRequest) -> Generator[None, object, object]:
+    """The processes of a session's fixture outlive the file, also if a later test of the file is its first user."""
+    if request.scope != "session" or VARIABLE not in os.environ or EARLIER_PIDS not in request.config.stash:
+        return (yield)
+    pids_before = list_pids()
+    file_id = os.environ.pop(VARIABLE)
+    try:
+        return (yield)
+    finally:
+        os.environ[VARIABLE] = file_id
+        request.config.stash[EARLIER_PIDS].update(list_pids() - pids_before)
+
+
 @pytest.fixture(scope="module", autouse=True)
 def _no_leaked_processes(request: pytest.FixtureRequest) -> Iterator[None]:
     """pytest sets this up before the file's own fixtures, and so tears it down after them."""
     file_id = os.environ[VARIABLE] = uuid.uuid4().hex
-    earlier_pids = list_pids()
+    earlier_pids = request.config.stash[EARLIER_PIDS] = list_pids()
     yield
     del os.environ[VARIABLE]
     stop_rollback_timers(find_leaks(file_id, earlier_pids))
