@@ -39,7 +39,11 @@ from tests.needs import explain_unmet
 from tests.support.waiting import wait_until
 
 INSTALL = {
-    "pipx": (("install.md", "pipx install"), ("install.md", "pipx inject netdiag-fleet asyncpg")),
+    "pipx": (
+        ("install.md", "pipx install ."),
+        ("install.md", "pipx runpip"),
+        ("install.md", "pipx inject netdiag-fleet asyncpg"),
+    ),
     "systemd": (("operations.md", "deploy/install.sh"),),
 }
 """Ways to install netdiag with the PostgreSQL driver: the page of each command, and how it begins there."""
