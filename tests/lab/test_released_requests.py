@@ -1,4 +1,4 @@
-"""Real requests have the exit statuses, JSON and effects that they had in the last two releases.
+"""Real requests have the exit statuses, JSON and effects that they had in each release since 0.5.0.
 
 REQUESTS_SOURCE names another checkout to test.
 """

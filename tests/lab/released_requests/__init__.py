@@ -17,7 +17,7 @@ from netdiag_demo import Fleet
 
 DIRECTORY = Path(__file__).parent
 ROOT = DIRECTORY.parents[2]
-COMMIT_BY_RELEASE = {"0.5.0": "ba939e44", "0.6.0": "78568f31"}
+COMMIT_BY_RELEASE = {"0.5.0": "ba939e44", "0.6.0": "78568f31", "0.7.0": "ac9a805d"}
 SCRIPTS = yaml.safe_load((DIRECTORY / "requests.yaml").read_text())
 HOSTS = ("node-1", "node-2")
 POLICY = {
