@@ -147,8 +147,9 @@ async def wait_for_message(slack: LocalSlack, matches) -> StoredMessage:
 
 async def follow_story(app: App, slack: LocalSlack, host: FileHost) -> None:
     await slack.command("alice", "#netops", "/netdiag node-3")
-    diagnosis = await wait_for_message(slack, lambda message: IMPACT in message_text(message))
+    # Wait for the card first: a slow run also shows the impact in its progress message, which is then deleted.
     card = await wait_for_message(slack, lambda message: "change.approve" in actions(message))
+    diagnosis = await wait_for_message(slack, lambda message: IMPACT in message_text(message))
     assert card.thread_ts == diagnosis.ts
 
     await slack.click("alice", card.channel, card.ts, "change.approve")
