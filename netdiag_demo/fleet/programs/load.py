@@ -115,7 +115,7 @@ def unread(address: str, port: str, count: str, size: str) -> None:
 
 
 def orphans(address: str, port: str, count: str) -> None:
-    """Repeatedly open COUNT connections to a server that never reads, and close them with unsent data."""
+    """Open COUNT connections a second to a server that never reads, and close them with unsent data."""
     reported_ready = False
     while True:
         for _ in range(int(count)):
@@ -127,10 +127,10 @@ def orphans(address: str, port: str, count: str) -> None:
                 with contextlib.suppress(BlockingIOError):
                     while True:
                         sock.send(bytes(65536))
+            time.sleep(1 / int(count))  # the kernel would reset a burst all at once, and leave no orphans to see
         if not reported_ready:
             report_ready()
             reported_ready = True
-        time.sleep(1)
 
 
 def sink(port: str) -> None:
