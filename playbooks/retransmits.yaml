@@ -81,7 +81,7 @@ findings:
       - {run: "nstat -asz TcpRetransSegs TcpOutSegs", netns: id}
     manual_steps:
       - text: Check whether one peer stands out
-        command: show connections retransmissions!=0
+        command: show connections state=established,close-wait,fin-wait-1,last-ack,closing retransmissions!=0
         run: "ss -tin | grep -B 1 retrans: | tail -n 30"
         netns: id
       - text: If so, check the path to that peer. Otherwise, look for errors and drops on this host's interfaces
